@@ -36,7 +36,7 @@ public enum Codec {
         load();
         return switch (this) {
             case NONE -> out;
-            case GZIP -> new GzipOutput(out);
+            case GZIP -> Deflate.gzip(out);
             case ZLIB -> Deflate.zlib(out);
             case LZW -> new Lzw.Encoder(new BufferedOutputStream(out, BUFFER_BYTES));
             case ZSTD -> Zstandard.compress(out);

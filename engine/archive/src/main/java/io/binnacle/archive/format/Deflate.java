@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 import java.util.zip.InflaterInputStream;
 
 /** The JDK's gzip and zlib streams. They write at their fastest level, and refuse trailing bytes. */
@@ -14,6 +15,14 @@ final class Deflate {
     private static final int GZIP_TRAILER_BYTES = 8;
 
     private Deflate() {}
+
+    static OutputStream gzip(OutputStream target) throws IOException {
+        return new GZIPOutputStream(target, Codec.BUFFER_BYTES) {
+            {
+                def.setLevel(Deflater.BEST_SPEED);
+            }
+        };
+    }
 
     static OutputStream zlib(OutputStream target) {
         return new DeflaterOutputStream(target) {

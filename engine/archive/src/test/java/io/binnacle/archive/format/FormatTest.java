@@ -86,30 +86,6 @@ class FormatTest {
     }
 
     @Test
-    void gzipIsOneMemberAtEveryLengthAroundAPiece() throws IOException {
-        Random random = Seed.random();
-        int piece = GzipOutput.PIECE_BYTES;
-        for (int length : new int[] {0, 1, piece - 1, piece, piece + 1, 12 * piece + random.nextInt(piece)}) {
-            byte[] plain = new byte[length];
-            random.nextBytes(plain);
-            // The first half does not compress, and the second refers back across the spans' borders.
-            for (int at = Math.max(length / 2, 8000); at < length; at++) plain[at] = plain[at - 8000];
-            ByteArrayOutputStream stored = new ByteArrayOutputStream();
-            try (OutputStream out = Codec.GZIP.compress(stored)) {
-                for (int at = 0, count; at < length; at += count) {
-                    count = Math.min(length - at, random.nextInt(2 * piece));
-                    out.write(plain, at, count);
-                }
-            }
-            byte[] read = Codec.GZIP
-                    .expand(new ByteArrayInputStream(stored.toByteArray()))
-                    .readAllBytes();
-            assertThat(Arrays.mismatch(read, plain)).isNegative();
-            assertThat(stored.size()).isLessThan(length * 52 / 100 + 100);
-        }
-    }
-
-    @Test
     void aTimeMayHaveAZoneOffset() throws IOException {
         Bytes json = Bytes.utf8("[{\"etcdEvent\":{\"type\":1,\"kv\":{\"key\":\"YQ==\",\"mod_revision\":1}},"
                 + "\"time\":\"1970-01-01T09:00:01.5+09:00\"}]");
