@@ -34,6 +34,10 @@
       <artifactId>binnacle-api</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>dnsjava</groupId>
+      <artifactId>dnsjava</artifactId>
+    </dependency>
     <!-- An independent header codec for tests to compare against. -->
     <dependency>
       <groupId>io.netty</groupId>

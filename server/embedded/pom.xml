@@ -139,6 +139,8 @@
                 <exclude>META-INF/services/**</exclude>
                 <exclude>META-INF/maven/org.jctools/**</exclude>
                 <exclude>META-INF/*.properties</exclude>
+                <!-- Texts of dnsjava's DNSSEC, which Spring Boot would take for the host's own. -->
+                <exclude>messages.properties</exclude>
                 <exclude>io/binnacle/embedded/log/HostLog.class</exclude>
                 <exclude>org/slf4j/LoggerFactory*.class</exclude>
               </excludes>
@@ -186,6 +188,10 @@
             <relocation>
               <pattern>org.snakeyaml.</pattern>
               <shadedPattern>io.binnacle.embedded.shaded.snakeyaml.</shadedPattern>
+            </relocation>
+            <relocation>
+              <pattern>org.xbill.</pattern>
+              <shadedPattern>io.binnacle.embedded.shaded.xbill.</shadedPattern>
             </relocation>
             <relocation>
               <pattern>org.springframework.</pattern>

@@ -19,6 +19,7 @@ public final class Etcdctl {
     /** Runs the program and exits the JVM with its exit code. */
     public static void main(String[] arguments) {
         NameCache.disableWhenNeeded();
+        System.setProperty("slf4j.internal.verbosity", "ERROR"); // dnsjava logs, and nobody listens here
         Console console = Console.ofProcess();
         console.out().tolerateLoss();
         console.err().tolerateLoss();

@@ -1,57 +1,76 @@
 package io.binnacle.client.dns;
 
-import io.binnacle.client.dns.DnsResponse.Garbled;
+import io.binnacle.base.url.IpLiterals;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.PortUnreachableException;
+import java.time.Duration;
 import java.util.List;
-import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.SimpleResolver;
 
-/** Asks the configured name servers in turn until one gives a definitive answer. Blocking and not thread-safe. */
-final class NameServers {
-    private static final int IDS = 1 << 16;
-
-    private final ResolverSettings settings;
-    private final RandomGenerator random;
-    private int turn;
+/**
+ * Asks the name servers in turn until one gives a definitive answer. dnsjava's own lookup does not say which server
+ * answered, and etcd's errors do. Blocking.
+ */
+record NameServers(ResolverSettings settings) {
 
     /**
      * The result of looking up one name.
      *
-     * @param answer null unless records were found
-     * @param trouble if none were found, the part of the error message that follows the name
+     * @param records those of the type that was asked for
+     * @param lifeSeconds the shortest time to live in the answer
+     * @param trouble if there are no records, the part of the error message that follows the name
      */
-    record Outcome(@Nullable DnsResponse answer, String trouble) {}
+    record Outcome(List<Record> records, long lifeSeconds, String trouble) {}
 
-    NameServers(ResolverSettings settings, RandomGenerator random) {
-        this.settings = settings;
-        this.random = random;
-    }
-
-    /** Asks for a name's records of one type. No query is sent after {@code endNanos}. */
+    /** Asks for the records of one type of a valid name with a trailing dot. Sends no query after {@code endNanos}. */
     Outcome ask(String name, int type, long endNanos) {
         List<InetSocketAddress> servers = settings.servers();
-        int first = settings.rotate() ? turn++ : 0;
         String trouble = ": i/o timeout";
         for (int at = 0; at < settings.attempts() * servers.size() && System.nanoTime() - endNanos < 0; at++) {
-            InetSocketAddress server = servers.get(Math.floorMod(first + at, servers.size()));
-            String said = " on " + DnsExchange.address(server.getAddress(), server.getPort()) + ": ";
+            InetSocketAddress server = servers.get(at % servers.size());
+            String host = IpLiterals.format(server.getAddress());
+            String said = " on " + (host.contains(":") ? "[" + host + "]" : host) + ":" + server.getPort() + ": ";
             try {
-                byte[] message = new DnsExchange(server, settings.timeoutMillis())
-                        .ask(new DnsQuery(random.nextInt(IDS), name, type), settings.streamOnly());
-                DnsResponse answer = DnsResponse.of(message);
-                boolean empty = (type == DnsQuery.SRV ? answer.records() : answer.names()).isEmpty();
-                if (answer.code() == DnsResponse.NO_SUCH_NAME || (answer.code() == 0 && empty && !answer.lame())) {
-                    return new Outcome(null, said + "no such host"); // other servers would say the same
+                Message response = send(server, name, type);
+                List<Record> answer = response.getSection(Section.ANSWER);
+                List<Record> found =
+                        answer.stream().filter(each -> each.getType() == type).toList();
+                boolean lame = answer.isEmpty()
+                        && !response.getHeader().getFlag(Flags.AA)
+                        && !response.getHeader().getFlag(Flags.RA);
+                boolean success = response.getRcode() == Rcode.NOERROR;
+                if (success && !found.isEmpty()) {
+                    return new Outcome(
+                            found,
+                            answer.stream().mapToLong(Record::getTTL).min().orElseThrow(),
+                            "");
                 }
-                if (answer.code() == 0 && !answer.lame()) return new Outcome(answer, "");
-                trouble = said + (answer.lame() && answer.code() == 0 ? "lame referral" : "server misbehaving");
-            } catch (Garbled failed) {
-                trouble = said + "cannot unmarshal DNS message";
+                if (response.getRcode() == Rcode.NXDOMAIN || (success && !lame)) {
+                    return new Outcome(List.of(), 0, said + "no such host"); // other servers would say the same
+                }
+                trouble = said + (success ? "lame referral" : "server misbehaving");
             } catch (IOException unanswered) {
-                trouble = said + unanswered.getMessage();
+                trouble = said
+                        + (unanswered instanceof PortUnreachableException
+                                ? "connection refused"
+                                : unanswered.getMessage());
             }
         }
-        return new Outcome(null, trouble);
+        return new Outcome(List.of(), 0, trouble);
+    }
+
+    private Message send(InetSocketAddress server, String name, int type) throws IOException {
+        var resolver = new SimpleResolver(server);
+        resolver.setTimeout(Duration.ofMillis(settings.timeoutMillis()));
+        resolver.setTCP(settings.streamOnly());
+        return resolver.send(Message.newQuery(Record.newRecord(Name.fromString(name), type, DClass.IN)));
     }
 }

@@ -1,11 +1,13 @@
 package io.binnacle.client.dns;
 
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
+import org.xbill.DNS.SRVRecord;
+import org.xbill.DNS.Type;
 
 /**
  * Finds a service's servers through SRV records (RFC 2782). {@link ResolverSettings} determines the names to try, the
@@ -21,17 +23,17 @@ public final class SrvResolver implements SrvRecords {
     /**
      * Creates a resolver with the given settings.
      *
-     * @param random used for query ids, which should be unpredictable, and for ordering records
+     * @param random orders the records
      */
     public SrvResolver(ResolverSettings settings, RandomGenerator random) {
         this.settings = settings;
         this.random = random;
-        this.servers = new NameServers(settings, random);
+        this.servers = new NameServers(settings);
     }
 
     /** Creates a resolver configured by this machine's {@code /etc/resolv.conf}. */
     public static SrvResolver ofSystem() {
-        return new SrvResolver(ResolverSettings.ofSystem(), new SecureRandom());
+        return new SrvResolver(ResolverSettings.ofSystem(), new SplittableRandom());
     }
 
     @Override
@@ -40,12 +42,17 @@ public final class SrvResolver implements SrvRecords {
         String failure = "lookup " + name + ": no such host";
         long end = System.nanoTime() + LOOKUP_NANOS_MAX;
         for (String candidate : DomainName.isValid(name) ? settings.candidates(name) : List.<String>of()) {
-            NameServers.Outcome outcome = servers.ask(candidate, DnsQuery.SRV, end);
-            DnsResponse answer = outcome.answer();
-            if (answer != null) {
-                if (answer.records().stream().allMatch(record -> DomainName.isValid(record.target()))) {
-                    return ordered(answer.records());
-                }
+            NameServers.Outcome outcome = servers.ask(candidate, Type.SRV, end);
+            List<SrvRecord> found = outcome.records().stream()
+                    .map(SRVRecord.class::cast)
+                    .map(srv -> new SrvRecord(
+                            srv.getPriority(),
+                            srv.getWeight(),
+                            srv.getPort(),
+                            srv.getTarget().toString()))
+                    .toList();
+            if (!found.isEmpty()) {
+                if (found.stream().allMatch(record -> DomainName.isValid(record.target()))) return ordered(found);
                 throw new LookupFailure(
                         "lookup " + domain + ": DNS response contained records which contain invalid names");
             }

@@ -4,7 +4,8 @@
  *
  * <p>Entry points: {@link io.binnacle.client.dns.SrvResolver} for a single service,
  * {@link io.binnacle.client.dns.ClientRecord} for client endpoints and {@link io.binnacle.client.dns.ReverseResolver}
- * for addresses. Lookups block the calling thread. This package must not know about gRPC, logging or flags.
+ * for addresses. Lookups block the calling thread, and the first one loads dnsjava. This package must not know about
+ * gRPC, logging or flags.
  */
 @NullMarked
 package io.binnacle.client.dns;
