@@ -10,6 +10,8 @@ import io.binnacle.base.Bytes;
  * @param note why a value that began like a structure has none, or empty
  */
 record Content(ValueFormat format, Bytes bytes, Node tree, String note) {
+    /** The tag "self-described CBOR". */
+    static final Bytes CBOR_MAGIC = Bytes.of(new byte[] {(byte) 0xd9, (byte) 0xd9, (byte) 0xf7});
 
     static Content read(Bytes stored) {
         Bytes value = stored;
@@ -18,8 +20,8 @@ record Content(ValueFormat format, Bytes bytes, Node tree, String note) {
             ValueFormat format = claimed(value);
             return switch (format) {
                 case PROTOBUF -> new Content(format, value, ProtobufReader.read(value), "");
-                case CBOR -> new Content(format, value, CborReader.read(value), "");
-                case JSON -> new Content(format, value, JsonReader.read(value, new DecodeBudget(), 0), "");
+                case CBOR -> new Content(format, value, TreeReader.cbor(value), "");
+                case JSON -> new Content(format, value, TreeReader.json(value, new DecodeBudget(), 0), "");
                 case TEXT, BINARY, ENCRYPTED -> plain(value, "");
             };
         } catch (Undecodable e) {
@@ -30,7 +32,7 @@ record Content(ValueFormat format, Bytes bytes, Node tree, String note) {
     /** The structure that the first bytes announce; {@link ValueFormat#BINARY} for none. */
     static ValueFormat claimed(Bytes value) {
         if (value.startsWith(ProtobufReader.MAGIC)) return ValueFormat.PROTOBUF;
-        if (value.startsWith(CborReader.MAGIC)) return ValueFormat.CBOR;
+        if (value.startsWith(CBOR_MAGIC)) return ValueFormat.CBOR;
         return !value.isEmpty() && (value.at(0) == '{' || value.at(0) == '[') ? ValueFormat.JSON : ValueFormat.BINARY;
     }
 

@@ -74,7 +74,7 @@ final class Masks {
     /** Whether a value that is no object may be a secret, going by its key and its bytes. */
     static boolean mayBeSecret(Bytes key, Bytes value) {
         if (key.toUtf8().contains("/secrets/")) return true;
-        boolean binary = value.startsWith(ProtobufReader.MAGIC) || value.startsWith(CborReader.MAGIC);
+        boolean binary = value.startsWith(ProtobufReader.MAGIC) || value.startsWith(Content.CBOR_MAGIC);
         return binary ? value.toUtf8().contains(SECRET) : holdsManifest(value.toUtf8());
     }
 

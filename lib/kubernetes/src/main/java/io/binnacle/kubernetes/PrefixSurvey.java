@@ -35,7 +35,7 @@ public final class PrefixSurvey {
     private static final Bytes ENCRYPTED = Bytes.utf8("k8s:enc:");
     private static final List<Bytes> OBJECT_STARTS = List.of(
             ProtobufReader.MAGIC,
-            CborReader.MAGIC,
+            Content.CBOR_MAGIC,
             Compression.MAGIC,
             ENCRYPTED,
             Bytes.utf8("{\"kind\""),

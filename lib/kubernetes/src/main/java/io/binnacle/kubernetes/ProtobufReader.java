@@ -184,7 +184,7 @@ final class ProtobufReader {
         }
         Bytes content = wire.takeBytes(1);
         if (type == Schema.Type.QUANTITY) return new Node.Text(content.isEmpty() ? "0" : content.toUtf8());
-        return content.isEmpty() ? new Node.Null() : JsonReader.read(content, budget, depth + 1);
+        return content.isEmpty() ? new Node.Null() : TreeReader.json(content, budget, depth + 1);
     }
 
     private static Node time(WireFields wire, boolean micros) throws Undecodable {
