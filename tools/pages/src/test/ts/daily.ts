@@ -49,7 +49,7 @@ export const DAILY: Claims = {
       await shows(card(page, "Result"), "Wrote 2 keys.");
     };
     await button(page, "Export").click();
-    const buffer = Buffer.from(`\ufeff${await download(button(dialog, "Download"))}`, "utf16le");
+    const buffer = Buffer.from(`\ufeff${await download(button(dialog, "Download"))}`);
     await link(page, "Copy all").click();
     await page.getByLabel("New prefix").fill("old:");
     await button(page, "Show the plan").click();

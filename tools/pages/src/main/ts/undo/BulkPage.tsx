@@ -40,14 +40,6 @@ export function BulkPage() {
   );
 }
 
-/** PowerShell writes UTF-16, with a byte order mark. */
-function decode(content: ArrayBuffer): string {
-  const [first] = new Uint8Array(content);
-  return new TextDecoder(first === 0xff ? "utf-16le" : first === 0xfe ? "utf-16be" : "utf-8", { fatal: true }).decode(
-    content,
-  );
-}
-
 function Import() {
   const [{ text, fault }, setFile] = useState<{ text?: string; fault?: string }>({});
   const read = (file?: File) => {
@@ -55,8 +47,8 @@ function Import() {
       return setFile({ fault: `The file has over ${bytes(FILE_BYTES_MAX)}. Use binnacle import.` });
     file
       ?.arrayBuffer()
-      .then((content) => setFile({ text: decode(content) }))
-      .catch(() => setFile({ fault: "The file cannot be read as UTF-8 or UTF-16." }));
+      .then((content) => setFile({ text: new TextDecoder("utf-8", { fatal: true }).decode(content) }))
+      .catch(() => setFile({ fault: "The file is not UTF-8 text. If it is UTF-16, save it as UTF-8." }));
   };
   return (
     <Page

@@ -1,11 +1,11 @@
 package io.binnacle.base;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -22,6 +22,11 @@ public final class TextFile {
 
     /** The text without a byte order mark, for formats in which white space has a meaning. */
     public static String indented(Path file) throws IOException {
+        return decode(bytes(file), file.toString());
+    }
+
+    /** The content, for a format that names its own encoding. */
+    public static byte[] bytes(Path file) throws IOException {
         byte[] bytes;
         try (InputStream in = Files.newInputStream(file)) {
             bytes = in.readNBytes(BYTES_MAX + 1);
@@ -29,13 +34,17 @@ public final class TextFile {
             throw new IOException("open " + file + ": " + FileFault.reason(e), e);
         }
         if (bytes.length > BYTES_MAX) throw new IOException(file + " is larger than 1 MiB; is it the right file?");
-        String text = new String(bytes, charset(bytes));
-        return text.startsWith("\uFEFF") ? text.substring(1) : text;
+        return bytes;
     }
 
-    /** UTF-8 unless a byte order mark, as written by Windows editors, says otherwise. */
-    public static Charset charset(byte[] content) {
-        int mark = content.length < 2 ? 0 : (content[0] & 0xFF) << 8 | (content[1] & 0xFF);
-        return mark == 0xFFFE || mark == 0xFEFF ? UTF_16 : UTF_8; // UTF_16 reads the mark itself
+    /** UTF-8 without its byte order mark. An error names the source. */
+    public static String decode(byte[] bytes, String source) throws IOException {
+        try {
+            String text = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+            if (text.contains("\0")) throw new CharacterCodingException();
+            return text.startsWith("\uFEFF") ? text.substring(1) : text;
+        } catch (CharacterCodingException e) {
+            throw new IOException(source + " is not UTF-8 text; if it is UTF-16 or Latin-1, save it as UTF-8", e);
+        }
     }
 }

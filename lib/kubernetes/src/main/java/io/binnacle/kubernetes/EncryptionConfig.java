@@ -1,7 +1,6 @@
 package io.binnacle.kubernetes;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.TextFile;
 import io.binnacle.yaml.YamlText;
 import io.binnacle.yaml.YamlValue;
 import java.io.IOException;
@@ -57,7 +56,7 @@ public final class EncryptionConfig {
     public static EncryptionConfig read(Path file) throws IOException {
         YamlValue configuration;
         try {
-            configuration = YamlValue.parse(TextFile.indented(file));
+            configuration = YamlValue.read(file);
         } catch (YamlText.Malformed mayQuoteAKey) {
             Matcher line = LINE.matcher(String.valueOf(mayQuoteAKey.getMessage()));
             throw new IOException(file + " is no EncryptionConfiguration in YAML or JSON: it is malformed"

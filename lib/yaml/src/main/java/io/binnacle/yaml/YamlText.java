@@ -1,7 +1,10 @@
 package io.binnacle.yaml;
 
 import io.binnacle.base.json.JsonWriter;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.Reader;
+import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -12,6 +15,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.exceptions.Mark;
@@ -77,6 +81,17 @@ public final class YamlText {
             throw malformed(place(wrong) + words(wrong));
         } catch (YamlEngineException wrong) {
             throw malformed(String.valueOf(wrong.getMessage()));
+        }
+    }
+
+    /** The text of a YAML file, which may be UTF-16 if it begins with that mark. */
+    public static String decode(byte[] bytes) throws Malformed {
+        try (Reader in = new YamlUnicodeReader(new ByteArrayInputStream(bytes))) {
+            StringWriter text = new StringWriter();
+            in.transferTo(text);
+            return text.toString();
+        } catch (IOException invalid) {
+            throw malformed("invalid leading UTF-8 octet");
         }
     }
 

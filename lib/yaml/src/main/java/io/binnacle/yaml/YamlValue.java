@@ -1,8 +1,11 @@
 package io.binnacle.yaml;
 
+import io.binnacle.base.TextFile;
 import io.binnacle.base.json.JsonWriter;
 import io.binnacle.base.text.GoQuote;
+import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,6 +24,10 @@ public record YamlValue(@Nullable Object value) {
     /** Parses the first document of a text. */
     public static YamlValue parse(String text) throws YamlText.Malformed {
         return new YamlValue(YamlText.read(text));
+    }
+
+    public static YamlValue read(Path file) throws IOException {
+        return parse(YamlText.decode(TextFile.bytes(file)));
     }
 
     public YamlValue get(String key) {

@@ -50,7 +50,7 @@ final class AuditCommand {
         List<AuditFiles.Skipped> skipped = read(call, words.subList(1, words.size()), search);
         for (AuditFiles.Skipped file : skipped) call.err().line(file.sentence());
         List<AuditHistory> histories = search.histories();
-        if (histories.isEmpty()) throw CommandFailure.of(1, "these files hold no line of an audit log");
+        if (histories.isEmpty()) throw CommandFailure.of(1, "these files hold no line of an audit log in UTF-8");
         for (AuditHistory history : histories) {
             if (!history.equals(histories.getFirst())) {
                 call.out()

@@ -1,6 +1,5 @@
 package io.binnacle.console;
 
-import io.binnacle.base.TextFile;
 import io.binnacle.yaml.YamlText;
 import io.binnacle.yaml.YamlValue;
 import java.io.IOException;
@@ -120,7 +119,7 @@ record ControlPlaneHost(Path root) {
     private YamlValue read(String file) throws IOException {
         if (!exists(file)) return new YamlValue(null);
         try {
-            return YamlValue.parse(TextFile.indented(path(file)));
+            return YamlValue.read(path(file));
         } catch (YamlText.Malformed malformed) {
             throw new IOException(path(file) + " is not YAML", malformed);
         }

@@ -89,6 +89,7 @@ final class AuditCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '!', textBlock = """
         echo hello >logs/x                        ! 0 ! x: it holds no line of an audit log
+        iconv -t UTF-16 log >logs/x               ! 0 ! x: it holds no line of an audit log in UTF-8
         sed 's/$/,/' log >logs/x                  ! 0 ! x: it holds no line of an audit log
         touch a; tar cf logs/x log a              ! 0 ! x/a: it holds no line of an audit log
         mkdir logs/x                              ! 0 ! x: it is a directory

@@ -39,7 +39,7 @@ public final class Keyring {
      */
     public static Keyring parse(String text, String source) throws IOException {
         Map<String, byte[]> keys = new LinkedHashMap<>();
-        List<String> lines = text.replace("\uFEFF", "").lines().toList();
+        List<String> lines = text.lines().toList();
         String advice = "; make one with: openssl rand -base64 32";
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i).strip();

@@ -138,7 +138,7 @@ class FormatTest {
 
     @Test
     void keysMayComeFromAnyEditorAndAreNeverQuoted() throws IOException {
-        Keyring keys = Keyring.parse("\uFEFF# new\r\n" + "A".repeat(43) + "=\r\n\r\n", "keys");
+        Keyring keys = Keyring.parse("# new\r\n" + "A".repeat(43) + "=\r\n\r\n", "keys");
         assertThat(keys.currentId()).isEqualTo(History.keys("0").currentId());
         assertThatThrownBy(() -> Keyring.parse("\nhunter2", "keys"))
                 .hasMessageContaining("keys, line 2")

@@ -3,7 +3,6 @@ package io.binnacle.api.audit;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.BadJson;
 import io.binnacle.base.json.Json;
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -42,17 +41,8 @@ public final class AuditLines {
     /** Passes on each line, and returns whether any was accepted. Leaves the stream open. */
     public static boolean read(InputStream in, Predicate<String> lines) throws IOException {
         AuditLines reading = new AuditLines(lines);
-        reading.split(decode(new BufferedInputStream(in)));
+        reading.split(new InputStreamReader(in, StandardCharsets.UTF_8));
         return reading.accepted;
-    }
-
-    /** PowerShell saves a program's output as UTF-16. */
-    private static Reader decode(InputStream in) throws IOException {
-        in.mark(2);
-        int first = in.read() << 8 | in.read();
-        in.reset();
-        return new InputStreamReader(
-                in, first == 0xfffe || first == 0xfeff ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
     }
 
     private void split(Reader in) throws IOException {

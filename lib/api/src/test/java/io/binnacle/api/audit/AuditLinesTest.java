@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,14 +12,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class AuditLinesTest {
-    private static List<String> read(String text, String charset) throws IOException {
-        List<String> lines = new ArrayList<>();
-        AuditLines.read(new ByteArrayInputStream(text.getBytes(Charset.forName(charset))), lines::add);
-        return lines;
-    }
-
     private static List<String> read(String text) throws IOException {
-        return read(text, "UTF-8");
+        List<String> lines = new ArrayList<>();
+        AuditLines.read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), lines::add);
+        return lines;
     }
 
     @Test
@@ -68,11 +64,5 @@ final class AuditLinesTest {
             {"log":"sec
             {"log":"third\\n","stream":"stdout"}
             """)).containsExactly("third\n");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
-    void aByteOrderMarkTellsUtf16(String charset) throws IOException {
-        assertThat(read("\ufeffa\r\nb\r\n", charset)).containsExactly("a", "b");
     }
 }

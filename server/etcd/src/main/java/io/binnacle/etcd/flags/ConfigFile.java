@@ -1,14 +1,11 @@
 package io.binnacle.etcd.flags;
 
 import io.binnacle.base.FileFault;
-import io.binnacle.base.TextFile;
 import io.binnacle.etcd.flags.FileKey.Group;
 import io.binnacle.etcd.flags.FileKey.Leaf;
 import io.binnacle.etcd.flags.FileKey.Mismatch;
 import io.binnacle.yaml.YamlText;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -92,21 +89,14 @@ public final class ConfigFile {
     private static String text(String path) throws ConfigError {
         try {
             if (Files.isDirectory(Path.of(path))) throw new ConfigError("read " + path + ": is a directory");
-            return text(Files.readAllBytes(Path.of(path)));
+            return YamlText.decode(Files.readAllBytes(Path.of(path)));
         } catch (NoSuchFileException | AccessDeniedException refused) {
             throw new ConfigError("open " + path + ": " + FileFault.reason(refused));
-        } catch (CharacterCodingException invalid) {
-            throw new ConfigError("error converting YAML to JSON: yaml: invalid leading UTF-8 octet");
+        } catch (YamlText.Malformed invalid) {
+            throw new ConfigError(String.valueOf(invalid.getMessage()));
         } catch (IOException failed) {
             throw new ConfigError("read " + path + ": " + failed.getMessage());
         }
-    }
-
-    private static String text(byte[] bytes) throws CharacterCodingException {
-        return TextFile.charset(bytes)
-                .newDecoder()
-                .decode(ByteBuffer.wrap(bytes))
-                .toString();
     }
 
     /** Reads a map's values. Like Go's decoder, continues past invalid values and remembers the first error. */

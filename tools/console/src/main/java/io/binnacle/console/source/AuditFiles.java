@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** Reads audit logs, however they are packed, and notes each file that it leaves out. One thread uses it. */
 public final class AuditFiles {
-    private static final String NO_RECORD = "it holds no line of an audit log";
+    private static final String NO_RECORD = "it holds no line of an audit log in UTF-8";
 
     /**
      * A file that gave no record, or not all of them.

@@ -1,6 +1,5 @@
 package io.binnacle.etcdbrctl.initialize;
 
-import io.binnacle.base.TextFile;
 import io.binnacle.base.text.GoQuote;
 import io.binnacle.command.Console;
 import io.binnacle.toolkit.cli.Log;
@@ -38,7 +37,7 @@ public final class EtcdConfig {
     public static EtcdConfig read(Console console) throws IOException {
         Path file = console.file(console.environment().getOrDefault(VARIABLE, USUAL));
         try {
-            YamlValue yaml = YamlValue.parse(TextFile.indented(file));
+            YamlValue yaml = YamlValue.read(file);
             if (!yaml.isMapping()) throw new IOException("it holds no settings");
             return new EtcdConfig(yaml, console);
         } catch (IOException e) {

@@ -10,6 +10,7 @@ import io.binnacle.tls.PemFile;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.web.Response;
 import io.binnacle.toolkit.web.Tls;
+import io.binnacle.yaml.YamlText;
 import io.binnacle.yaml.YamlValue;
 import java.io.IOException;
 import java.net.URI;
@@ -58,9 +59,9 @@ record ApiServer(URI url, Tls tls, Map<String, String> headers) {
     }
 
     private static ApiServer fromKubeconfig(Path file) throws IOException {
-        String text = TextFile.indented(file);
+        byte[] content = TextFile.bytes(file);
         try {
-            YamlValue config = YamlValue.parse(text);
+            YamlValue config = YamlValue.parse(YamlText.decode(content));
             YamlValue context =
                     named(config, "context", config.get("current-context").text());
             YamlValue cluster = named(config, "cluster", context.get("cluster").text());

@@ -1,6 +1,5 @@
 package io.binnacle.etcdbrctl.sidecar;
 
-import io.binnacle.base.TextFile;
 import io.binnacle.base.text.GoNumbers;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
@@ -89,7 +88,7 @@ final class ConfigFile {
             flags.reset(flag);
         }
         try {
-            YamlValue file = YamlValue.parse(TextFile.indented(call.console().file(flags.string(FLAG.name()))));
+            YamlValue file = YamlValue.read(call.console().file(flags.string(FLAG.name())));
             if (file.value() == null) log.warn("the configuration file is empty, so the defaults apply");
             take("", file, flags, log);
         } catch (IOException e) {

@@ -2,12 +2,12 @@ package io.binnacle.toolkit.store;
 
 import io.binnacle.archive.format.Keyring;
 import io.binnacle.base.Check;
+import io.binnacle.base.TextFile;
 import io.binnacle.base.text.GoDuration;
 import io.binnacle.command.Console;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -78,7 +78,7 @@ final class KeyCommand implements Keyring.Source {
             if (text.length > OUTPUT_BYTES_MAX) throw new IOException("it printed more than 64 KiB");
             int exit = process.waitFor();
             if (exit != 0) throw new IOException("exit code " + exit + "; run it by hand to see why");
-            return new String(text, StandardCharsets.UTF_8);
+            return TextFile.decode(text, "its output");
         }
     }
 }
