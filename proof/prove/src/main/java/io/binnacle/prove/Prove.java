@@ -44,7 +44,8 @@ public final class Prove {
                          [--part N] [--parallel N] [--keep-going] [--resume COMMIT] [--no-record] [--rows ROW,…]
                          [--processors N] [--minutes N]
           NAME is one of the proofs below; docs/proof.md says what each claims and counts. Without it, all run that
-            have no verdict for this commit in docs/proof.md. "node SCENARIO…" plays only those, and records nothing
+            have no verdict for this commit in docs/proof.md
+          "node SCENARIO…" and "mutations NAME…" play only those, and record nothing
           --minutes N begins no further part after N minutes; the next run on the same commit continues from there
           --ordinary-network runs in a separate network namespace, with 1,500-byte packets and small buffers
           --server etcd runs the proof on real etcd 3.7, to validate the proof itself
