@@ -7,9 +7,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * A disk that lets a watchdog see unfinished writes and syncs. Their age is counted in calls of {@link #look} rather
+ * A disk that lets a watchdog see unfinished writes and syncs. Their age is counted in calls of {@link #poll} rather
  * than by a clock, so a pause of the whole process is not taken for a stall. Thread-safe, but only one thread may call
- * {@link #look}.
+ * {@link #poll}.
  */
 public final class WatchedDisk extends ForwardingDisk {
 
@@ -30,7 +30,7 @@ public final class WatchedDisk extends ForwardingDisk {
     }
 
     /** The age of the oldest unfinished operation, as the number of earlier calls that also saw it. */
-    public int look() {
+    public int poll() {
         int most = 0;
         for (int slot = 0; slot < SLOTS; slot++) {
             long operation = slots.get(slot);

@@ -27,7 +27,7 @@ import io.binnacle.console.source.Source;
 import io.binnacle.console.web.Query;
 import io.binnacle.toolkit.cli.Confirmation;
 import io.binnacle.toolkit.cli.Log;
-import io.binnacle.toolkit.restore.Consent;
+import io.binnacle.toolkit.restore.Approval;
 import io.binnacle.toolkit.restore.KeySelection;
 import io.binnacle.toolkit.restore.Omission;
 import io.binnacle.toolkit.restore.PutBack;
@@ -76,10 +76,10 @@ final class WriteCommands {
                         SourceFlags.AT,
                         Revisions.DELETION,
                         Flag.string("undo", "reverse the changes of these revisions, such as 12-15,17"),
-                        Consent.OVERWRITE,
-                        Consent.REPLACE_RECREATED,
-                        Consent.DELETE_NEWER,
-                        Consent.WHILE_CONTROLLERS_RUN,
+                        Approval.OVERWRITE,
+                        Approval.REPLACE_RECREATED,
+                        Approval.DELETE_NEWER,
+                        Approval.WHILE_CONTROLLERS_RUN,
                         Flag.bool("with-leased", "also put back the keys that had a lease"),
                         Flag.of(FlagType.STRINGS, "without-kind", "", "leave out these kinds, such as pods"))
                 .exactly(0)
@@ -96,8 +96,8 @@ final class WriteCommands {
     private static Command common(Command command) {
         return command.flags(SourceFlags.flags())
                 .flags(
-                        Consent.ONLY_MISSING,
-                        Consent.WITH_HELD,
+                        Approval.ONLY_MISSING,
+                        Approval.WITH_HELD,
                         Flag.bool("show-diff", "print the lines that differ, with secrets masked"),
                         Flag.of(FlagType.STRINGS, "without-key", "", "leave out these keys"),
                         Flag.bool("force", "write although the plan names a danger"),

@@ -9,7 +9,7 @@ import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.EncryptionConfig;
 import io.binnacle.kubernetes.KubernetesPrefixes;
 import io.binnacle.mvcc.index.KeyRange;
-import io.binnacle.toolkit.restore.Consent;
+import io.binnacle.toolkit.restore.Approval;
 import io.binnacle.toolkit.restore.KeySelection;
 import io.binnacle.toolkit.restore.LiveCluster;
 import io.binnacle.toolkit.restore.LivePairs;
@@ -172,7 +172,7 @@ final class PlanRisksTest extends WithMember {
         Safeguards safeguards = new Safeguards(
                 new Decoder(KubernetesPrefixes.USUAL, EncryptionConfig.EMPTY),
                 shop.shape(),
-                new Consent(false, false, false, false, false, false, false),
+                new Approval(false, false, false, false, false, false, false),
                 null);
         try (PutBack writes = new PutBack(safeguards, UnaryOperator.identity(), folder)) {
             KeySelection nothing = new KeySelection(KeyRange.ALL, _ -> false, Scope.Shape.RANGE);

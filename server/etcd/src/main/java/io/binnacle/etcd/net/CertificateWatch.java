@@ -94,24 +94,24 @@ public final class CertificateWatch implements Series.Family, AutoCloseable {
     }
 
     private void add(Watched watched) {
-        look(watched);
+        poll(watched);
         files.add(watched);
         if (files.size() == 1) Threads.virtual("certificates", LOG::error).start(this::run);
     }
 
     private void run() {
         try {
-            while (!closed.await(1, TimeUnit.SECONDS)) look();
+            while (!closed.await(1, TimeUnit.SECONDS)) poll();
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private synchronized void look() {
-        files.forEach(this::look);
+    private synchronized void poll() {
+        files.forEach(this::poll);
     }
 
-    private void look(Watched watched) {
+    private void poll(Watched watched) {
         List<X509Certificate> found = read(watched).stream().distinct().toList();
         if (watched.authorities != null && !watched.certificates.isEmpty() && !found.equals(watched.certificates)) {
             LOG.atInfo()

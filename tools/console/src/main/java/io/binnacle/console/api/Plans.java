@@ -14,7 +14,7 @@ import io.binnacle.console.source.Store.Lease;
 import io.binnacle.console.web.Query;
 import io.binnacle.restore.OrderedPairs;
 import io.binnacle.toolkit.cli.Log;
-import io.binnacle.toolkit.restore.Consent;
+import io.binnacle.toolkit.restore.Approval;
 import io.binnacle.toolkit.restore.Difference;
 import io.binnacle.toolkit.restore.KeySelection;
 import io.binnacle.toolkit.restore.LiveCluster;
@@ -136,7 +136,7 @@ public final class Plans implements Closeable {
     PlanContract.UndoPlan make(Draft draft, Query choices, String adds, @Nullable String command) throws IOException {
         long clusterId = clusterId();
         Safeguards safeguards = new Safeguards(
-                source.decoder(), draft.keys.shape(), consent(choices, draft.deletes), draft.reversal.deleted());
+                source.decoder(), draft.keys.shape(), approval(choices, draft.deletes), draft.reversal.deleted());
         Scratch directory = Scratch.in(source.scratch());
         PutBack writes = new PutBack(safeguards, draft.original, directory.path());
         Plan plan = new Plan(writes, directory, new HashMap<>(), clusterId, draft.subject);
@@ -187,8 +187,8 @@ public final class Plans implements Closeable {
         }
     }
 
-    private static Consent consent(Query choices, boolean deletes) {
-        return new Consent(
+    private static Approval approval(Query choices, boolean deletes) {
+        return new Approval(
                 choices.flag("onlyMissing"),
                 choices.flag("overwrite"),
                 choices.flag("replaceRecreated"),

@@ -46,7 +46,7 @@ public final class AuditFiles {
     public void read(Path path) throws IOException {
         path.getFileSystem().provider().checkAccess(path, AccessMode.READ);
         if (!Files.isDirectory(path)) {
-            note(unpacker().walk(entry(path)));
+            note(extractor().walk(entry(path)));
             return;
         }
         try (Stream<Path> files = Files.list(path)) {
@@ -58,7 +58,7 @@ public final class AuditFiles {
 
     /** Reads a stream, and leaves it open. */
     public void read(String name, InputStream in) {
-        note(unpacker().walk(entry(Path.of(name)), in));
+        note(extractor().walk(entry(Path.of(name)), in));
     }
 
     public List<Skipped> skipped() {
@@ -72,7 +72,7 @@ public final class AuditFiles {
         } else if (Files.exists(file) && !Files.isRegularFile(file)) {
             skipped.add(new Skipped(file.toString(), "it is no regular file, and is read only if you name it", false));
         } else {
-            note(unpacker().walk(entry(file)));
+            note(extractor().walk(entry(file)));
         }
     }
 
@@ -80,16 +80,16 @@ public final class AuditFiles {
         return new TreeEntry(file, file.toString(), List.of(), 0, Instant.EPOCH);
     }
 
-    private void note(List<Unpacker.Failure> failures) {
-        for (Unpacker.Failure each : failures)
+    private void note(List<Extractor.Failure> failures) {
+        for (Extractor.Failure each : failures)
             skipped.add(new Skipped(each.entry().path(), each.reason(), true));
     }
 
-    private Unpacker unpacker() {
+    private Extractor extractor() {
         Path scratch = Path.of(System.getProperty("java.io.tmpdir"));
-        return new Unpacker(scratch, new ProgressMeter(""), _ -> true, new Unpacker.Visitor() {
+        return new Extractor(scratch, new ProgressMeter(""), _ -> true, new Extractor.Visitor() {
             @Override
-            public void database(TreeEntry entry, Unpacker.Content content) {
+            public void database(TreeEntry entry, Extractor.Content content) {
                 skipped.add(new Skipped(entry.path(), NO_RECORD, false));
             }
 

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The files at and below a path, which may lead into an archive. {@link Unpacker} looks into each of them.
+ * The files at and below a path, which may lead into an archive. {@link Extractor} looks into each of them.
  *
  * @param root the part of the path that is on disk: a folder or a file
  */

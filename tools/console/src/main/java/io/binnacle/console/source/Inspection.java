@@ -39,16 +39,16 @@ final class Inspection {
     }
 
     Findings run(TreeEntry file) {
-        Unpacker unpacker = new Unpacker(scratch, progress, tree::includes, this::unpack);
-        unpacker.walk(file).forEach(failure -> leaveOut(failure.entry(), 0, failure.reason()));
-        return new Findings(saved, unread, unpacker.others() + keyless);
+        Extractor extractor = new Extractor(scratch, progress, tree::includes, this::unpack);
+        extractor.walk(file).forEach(failure -> leaveOut(failure.entry(), 0, failure.reason()));
+        return new Findings(saved, unread, extractor.others() + keyless);
     }
 
     private void leaveOut(TreeEntry entry, long revision, String reason) {
         unread.add(new Unread(tree.name(entry), entry.modified(), revision, reason));
     }
 
-    private void unpack(TreeEntry entry, Unpacker.Content content) throws IOException {
+    private void unpack(TreeEntry entry, Extractor.Content content) throws IOException {
         if (!tree.contains(entry)) return;
         if (entry.path().endsWith(Unread.UNFINISHED)) throw new IOException("its saving has not finished");
         if (saved.size() + unread.size() > SnapshotCatalog.COUNT_MAX)

@@ -18,7 +18,7 @@ record SnapshotFile(TreeEntry entry, Path plain, FileStore store, Scratch direct
         Scratch directory = Scratch.in(scratch);
         try {
             List<Path> plain = new ArrayList<>();
-            List<Unpacker.Failure> failures = new Unpacker(
+            List<Extractor.Failure> failures = new Extractor(
                             scratch,
                             progress,
                             one -> one.leadsTo(entry),
@@ -43,12 +43,12 @@ record SnapshotFile(TreeEntry entry, Path plain, FileStore store, Scratch direct
         try {
             List<TreeEntry> found = new ArrayList<>();
             List<Path> plain = new ArrayList<>();
-            Unpacker unpacker = new Unpacker(scratch, new ProgressMeter(""), tree::includes, (entry, content) -> {
+            Extractor extractor = new Extractor(scratch, new ProgressMeter(""), tree::includes, (entry, content) -> {
                 if (!tree.contains(entry)) return;
                 found.add(entry);
                 if (found.size() == 1) plain.add(content.plain(directory.path()));
             });
-            if (unpacker.walk(files.getFirst()).isEmpty() && found.size() == 1)
+            if (extractor.walk(files.getFirst()).isEmpty() && found.size() == 1)
                 return of(found.getFirst(), plain.getFirst(), directory);
         } catch (IOException | RuntimeException failure) {
             directory.close();

@@ -19,8 +19,8 @@ import io.binnacle.restore.OrderedPairs;
 import io.binnacle.toolkit.cli.Confirmation;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.Options;
+import io.binnacle.toolkit.restore.Approval;
 import io.binnacle.toolkit.restore.ArchiveHistory;
-import io.binnacle.toolkit.restore.Consent;
 import io.binnacle.toolkit.restore.DecoderFlags;
 import io.binnacle.toolkit.restore.Difference;
 import io.binnacle.toolkit.restore.KeySelection;
@@ -78,7 +78,7 @@ public final class PutBackCommand {
             throw Options.invalid(
                     "say from when: --before-deletion, --before-change-of, --to-revision, --to-time or --latest");
         }
-        if (!KeySelection.isGiven(flags) && flags.bool(Consent.DELETE_NEWER.name())) {
+        if (!KeySelection.isGiven(flags) && flags.bool(Approval.DELETE_NEWER.name())) {
             throw Options.invalid("--delete-newer needs --etcd-key, --prefix or --namespace");
         }
         if (flags.bool(BEFORE_DELETION) && flags.given("before-change-of")) {
@@ -113,13 +113,13 @@ public final class PutBackCommand {
                         Revisions.DELETION,
                         Flag.bool(ALLOW_OTHER, "write although the backup is of another cluster"),
                         Flag.bool("yes", "write without asking").letter('y'),
-                        Consent.ONLY_MISSING,
-                        Consent.OVERWRITE,
-                        Consent.REPLACE_RECREATED,
-                        Consent.WITH_HELD,
-                        Consent.WHILE_CONTROLLERS_RUN,
+                        Approval.ONLY_MISSING,
+                        Approval.OVERWRITE,
+                        Approval.REPLACE_RECREATED,
+                        Approval.WITH_HELD,
+                        Approval.WHILE_CONTROLLERS_RUN,
                         Flag.bool("dry-run", "only show the differences"),
-                        Consent.DELETE_NEWER,
+                        Approval.DELETE_NEWER,
                         Flag.bool(
                                 ALLOW_UNUSED, "write values that are not encrypted as any live value of their kind is"))
                 .exactly(0)
@@ -141,7 +141,7 @@ public final class PutBackCommand {
                     ? moment
                     : new RestorePoint(new Target.Revision(deletion.revisionBefore()), end.timeline(), Bytes.EMPTY);
             // To delete the newer keys means the whole moment before the deletion.
-            ArchivedDeletion undone = given(Consent.DELETE_NEWER) ? null : deletion;
+            ArchivedDeletion undone = given(Approval.DELETE_NEWER) ? null : deletion;
             try (Replayed past = new PlanReplayer(archive, scratch.path(), mode, log)
                             .reach(from, from.equals(moment) ? end : from.planTarget(archive));
                     PutBack writes = new PutBack(safeguards(past, undone), UnaryOperator.identity(), scratch.path())) {
@@ -170,7 +170,7 @@ public final class PutBackCommand {
             throws IOException, CommandFailure {
         PutBack.Risks risks = writes.risks(cluster, deletion == null ? Remainder.none() : deletion.rest());
         if (!KeySelection.isGiven(flags)) return risks;
-        String breadth = prefixes.keys().breadthDanger(decoder.prefixes(), cluster, given(Consent.DELETE_NEWER));
+        String breadth = prefixes.keys().breadthDanger(decoder.prefixes(), cluster, given(Approval.DELETE_NEWER));
         if (breadth.isEmpty()) return risks;
         return new PutBack.Risks(
                 risks.losses(),
@@ -196,18 +196,18 @@ public final class PutBackCommand {
     /** The keys of a deletion were found by the prefixes that were known then, so those stay. */
     private Safeguards safeguards(Replayed past, @Nullable ArchivedDeletion undone) throws IOException {
         if (undone == null) prefixes.learn(past);
-        return new Safeguards(decoder, shape, consent(), undone == null ? null : undone.keys());
+        return new Safeguards(decoder, shape, approval(), undone == null ? null : undone.keys());
     }
 
-    private Consent consent() {
-        return new Consent(
-                given(Consent.ONLY_MISSING),
-                given(Consent.OVERWRITE),
-                given(Consent.REPLACE_RECREATED),
-                given(Consent.DELETE_NEWER),
-                given(Consent.WITH_HELD),
+    private Approval approval() {
+        return new Approval(
+                given(Approval.ONLY_MISSING),
+                given(Approval.OVERWRITE),
+                given(Approval.REPLACE_RECREATED),
+                given(Approval.DELETE_NEWER),
+                given(Approval.WITH_HELD),
                 /* withLeased= */ true,
-                given(Consent.WHILE_CONTROLLERS_RUN));
+                given(Approval.WHILE_CONTROLLERS_RUN));
     }
 
     private boolean given(Flag flag) {
@@ -295,7 +295,7 @@ public final class PutBackCommand {
         if (namedDeletion != null) return search.named(namedDeletion);
         if (!flags.bool(BEFORE_DELETION)) return null;
         String needsItsMoment =
-                given(Consent.DELETE_NEWER) ? "--delete-newer" : flags.given("to-time") ? "--to-time" : "";
+                given(Approval.DELETE_NEWER) ? "--delete-newer" : flags.given("to-time") ? "--to-time" : "";
         return search.last(decoder, needsItsMoment, summary);
     }
 

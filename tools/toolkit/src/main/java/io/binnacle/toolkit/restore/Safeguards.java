@@ -30,7 +30,7 @@ public final class Safeguards {
 
     private final Decoder decoder;
     private final Scope.Shape shape;
-    private final Consent consent;
+    private final Approval approval;
     private final boolean overwrites;
     private final Predicate<Bytes> deleted;
     /** The old uids of the objects that will not come back, because they or their owners were made anew. */
@@ -39,13 +39,13 @@ public final class Safeguards {
     private final Map<Omission, Long> met = new EnumMap<>(Omission.class);
 
     /** {@code deleted} picks the keys of the deletion to undo, and is null for going back to a moment. */
-    public Safeguards(Decoder decoder, Scope.Shape shape, Consent consent, @Nullable Predicate<Bytes> deleted) {
+    public Safeguards(Decoder decoder, Scope.Shape shape, Approval approval, @Nullable Predicate<Bytes> deleted) {
         this.decoder = decoder;
         this.shape = shape;
-        this.consent = consent;
+        this.approval = approval;
         this.deleted = deleted == null ? _ -> true : deleted;
         boolean named = deleted == null && shape != Scope.Shape.NAMESPACE;
-        overwrites = !consent.onlyMissing() && (consent.overwrite() || consent.deleteNewer() || named);
+        overwrites = !approval.onlyMissing() && (approval.overwrite() || approval.deleteNewer() || named);
     }
 
     /** Whether keys that exist get their old values. */
@@ -54,7 +54,7 @@ public final class Safeguards {
     }
 
     boolean waitsForControllers() {
-        return !consent.whileControllersRun();
+        return !approval.whileControllersRun();
     }
 
     Decoder decoder() {
@@ -70,7 +70,7 @@ public final class Safeguards {
 
     /** Whether a key that differs is none of the plan's business: it is newer, or the deletion did not touch it. */
     boolean ignores(Difference difference) {
-        if (difference.to() == null) return !consent.deleteNewer();
+        if (difference.to() == null) return !approval.deleteNewer();
         return difference.from() != null && !deleted.test(difference.key());
     }
 
@@ -96,12 +96,12 @@ public final class Safeguards {
         if (isRecreated(write)) {
             if (stands(Omission.RECREATED, replaces())) return Omission.RECREATED;
         } else if (write.kind() == Difference.Kind.CHANGED && !unmarks(write)) {
-            if (stands(Omission.EXISTS, overwrites)) return consent.onlyMissing() ? Omission.PRESENT : Omission.EXISTS;
+            if (stands(Omission.EXISTS, overwrites)) return approval.onlyMissing() ? Omission.PRESENT : Omission.EXISTS;
         }
         if (isOrphan(write)) return Omission.ORPHAN;
         // A leased key is often a lock.
-        if (hasLease(write.from())) return stands(Omission.HELD, consent.withHeld()) ? Omission.HELD : null;
-        return hasLease(write.to()) && stands(Omission.LEASED, consent.withLeased()) ? Omission.LEASED : null;
+        if (hasLease(write.from())) return stands(Omission.HELD, approval.withHeld()) ? Omission.HELD : null;
+        return hasLease(write.to()) && stands(Omission.LEASED, approval.withLeased()) ? Omission.LEASED : null;
     }
 
     /** Whether to leave a key out gives the user less than they named. Nobody names a namespace for its Events. */
@@ -110,18 +110,18 @@ public final class Safeguards {
         if (object != null && object.isEvent()) return false;
         return switch (omission) {
             case PRESENT, OTHER_DELETION, DECLINED -> false;
-            case RECREATED, HELD -> !consent.onlyMissing();
+            case RECREATED, HELD -> !approval.onlyMissing();
             case UNREADABLE, EXISTS, ORPHAN, LEASED -> true;
         };
     }
 
     /** An object that is marked for deletion is as good as missing. */
     private boolean unmarks(Difference write) {
-        return !consent.onlyMissing() && isTerminating(write.from()) && !isTerminating(write.to());
+        return !approval.onlyMissing() && isTerminating(write.from()) && !isTerminating(write.to());
     }
 
     private boolean replaces() {
-        return consent.replaceRecreated() && !consent.onlyMissing();
+        return approval.replaceRecreated() && !approval.onlyMissing();
     }
 
     private boolean stands(Omission objection, boolean waived) {

@@ -30,7 +30,7 @@ final class CoreLinks implements ApplyLoop.Owner, LogWriter.Owner, MemoryStorage
     @Override
     public void applied(Message batch, List<ConfChange> changes, Runnable then) {
         if (!changes.isEmpty() || batch.snapshot() != null) {
-            member.parts().selfRemoval().look(member.membership());
+            member.parts().selfRemoval().poll(member.membership());
         }
         member.consensus().applied(batch, changes, then);
     }

@@ -53,7 +53,7 @@ public final class DiskWatchdog implements Agent {
         boolean stalled = health.isDiskStalled();
         long waitedNanos = health.diskWaitNanos();
         boolean mayShed = member.autopilot().allows(Action.SHED_CLIENTS) && isDispensable(member);
-        health.diskWaits(disk.look() * PERIOD_NANOS, mayShed);
+        health.diskWaits(disk.poll() * PERIOD_NANOS, mayShed);
         if (health.isDiskStalled() != stalled) log(!stalled, Math.max(waitedNanos, health.diskWaitNanos()));
         MemberState state = health.state();
         boolean shedsForDisk = state instanceof MemberState.Stalled && !state.mayServe();

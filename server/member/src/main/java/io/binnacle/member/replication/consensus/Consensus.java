@@ -303,7 +303,7 @@ public final class Consensus implements Agent {
         // A member publishes itself once it has applied a leader's entry, and must have stored one by then.
         raft.applyUnstable(slow && log.term(log.lastIndex()) > 1);
         if (slow) {
-            slowLeader.look(transfers.open() > 0);
+            slowLeader.poll(transfers.open() > 0);
         } else {
             slowLeader.forget();
         }

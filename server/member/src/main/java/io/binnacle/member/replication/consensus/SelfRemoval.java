@@ -44,7 +44,7 @@ public final class SelfRemoval implements Agent {
     }
 
     /** Called by the apply agent when the membership changes. */
-    public void look(Membership.State members) {
+    public void poll(Membership.State members) {
         if (!removed && members.removed().contains(self)) begin();
     }
 

@@ -90,7 +90,7 @@ final class SlowLeader {
      * Judges the open race. While a snapshot is sent, only a stall counts: that slows any leader's disk, and the next
      * leader would have to send it again.
      */
-    void look(boolean sendsSnapshot) {
+    void poll(boolean sendsSnapshot) {
         if (sendsSnapshot) losses = 0;
         if (raft.role() != Role.LEADER || raft.term() != term) {
             term = raft.term();

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Takes the database away from a receiver that does harm by holding it. While a peer or a client receives the database,
  * its pages are pinned: writes cannot reuse them, and a defragmentation cannot move them. The receiver learns of the
- * loss at its next read. Thread-safe, but for {@link #look}.
+ * loss at its next read. Thread-safe, but for {@link #poll}.
  */
 public final class SlowReceivers {
     private static final Logger LOG = LoggerFactory.getLogger(SlowReceivers.class);
@@ -67,7 +67,7 @@ public final class SlowReceivers {
     }
 
     /** Runs in each turn of the consensus agent. */
-    void look(ApplyLoop apply) {
+    void poll(ApplyLoop apply) {
         Pin oldest = pins.peek();
         if (oldest == null) return;
         long now = clock.nanoTime();

@@ -123,7 +123,7 @@ final class SnapshotTransfers {
 
     int doWork() {
         if (open.get() > 0) term = raft.term();
-        receivers.look(apply);
+        receivers.poll(apply);
         int work = 0;
         for (Prepared next = prepared.poll(); next != null; next = prepared.poll()) {
             send(next);

@@ -120,10 +120,10 @@ final class Prober {
     }
 
     private void lookLater(long nanos) {
-        var unused = loop.schedule(this::look, nanos);
+        var unused = loop.schedule(this::poll, nanos);
     }
 
-    private void look() {
+    private void poll() {
         if (stopped) return;
         NAMES.forEach(this::report);
         lookLater(healthy ? HEALTHY_LOOK_NANOS : UNHEALTHY_LOOK_NANOS);

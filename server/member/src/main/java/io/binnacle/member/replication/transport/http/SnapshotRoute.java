@@ -24,7 +24,7 @@ final class SnapshotRoute implements HttpHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotRoute.class);
     private static final String UNKNOWN_SENDER = "UNKNOWN_SNAPSHOT_SENDER";
-    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1) / 2;
+    private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1) / 2;
 
     /** A standby's disk has stalled if it has not stored a few megabytes in this many stream timeouts: 10 s. */
     private static final int STALL_SILENCES = 2;
@@ -198,10 +198,10 @@ final class SnapshotRoute implements HttpHandler {
         }
 
         private void lookLater() {
-            var unused = exchange.loop().schedule(this::look, LOOK_NANOS);
+            var unused = exchange.loop().schedule(this::poll, POLL_NANOS);
         }
 
-        private void look() {
+        private void poll() {
             if (over || bodyEnded) return;
             long idleNanos = exchange.loop().nanoTime() - heardNanos;
             // The leader keeps a read open for as long as it sends, and a standby is not worth that wait.

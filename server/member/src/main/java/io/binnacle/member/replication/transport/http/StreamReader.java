@@ -17,7 +17,7 @@ import org.slf4j.spi.LoggingEventBuilder;
 final class StreamReader {
 
     private static final Logger LOG = LoggerFactory.getLogger(StreamReader.class);
-    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1) / 2; // idle check interval
+    private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1) / 2; // idle check interval
     private static final int TEXT_BYTES_MAX = 1024; // of an error response
 
     private final PeerLink link;
@@ -192,10 +192,10 @@ final class StreamReader {
         }
 
         private void lookLater() {
-            var unused = loop.schedule(this::look, LOOK_NANOS);
+            var unused = loop.schedule(this::poll, POLL_NANOS);
         }
 
-        private void look() {
+        private void poll() {
             if (over()) return;
             long patience =
                     link.limits().silenceNanos() + (status == 0 ? link.limits().connectNanos() : 0);

@@ -40,7 +40,7 @@ import org.tukaani.xz.XZInputStream;
  * Finds the databases in one file, through any layers of tar, zip, gzip, bzip2, zstd and xz. No name from an archive
  * becomes a path on disk. One thread uses it, for one file.
  */
-final class Unpacker {
+final class Extractor {
     private static final int LAYERS_MAX = 8;
     private static final int ENTRIES_MAX = 200_000;
     private static final int READ_BYTES = 64 << 10;
@@ -87,7 +87,7 @@ final class Unpacker {
     private int others;
 
     /** Of an archive's entries, only the wanted ones are looked at. */
-    Unpacker(Path scratch, ProgressMeter progress, Predicate<TreeEntry> wanted, Visitor visitor) {
+    Extractor(Path scratch, ProgressMeter progress, Predicate<TreeEntry> wanted, Visitor visitor) {
         this.scratch = scratch;
         this.progress = progress;
         this.wanted = wanted;

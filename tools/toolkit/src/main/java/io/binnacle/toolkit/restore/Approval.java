@@ -13,7 +13,7 @@ import io.binnacle.command.Flag;
  * @param withLeased write keys that had a lease only then
  * @param whileControllersRun do not wait for kube-controller-manager to stop
  */
-public record Consent(
+public record Approval(
         boolean onlyMissing,
         boolean overwrite,
         boolean replaceRecreated,
