@@ -4,9 +4,6 @@ It asks for the revision after the last that it saw. If the revision went back, 
 would get neither the later writes nor an error.
 """
 
-# @Covers(seconds = 15, paths = {"tools/etcdbrctl/src/main", "tools/console/src/main", "lib/kubernetes/src/main",
-#     "harness/console"})
-
 import http.client
 import json
 
