@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * A deliberate fault: a patch whose header says what must find it.
  *
  * @param foundBy the checker that must report it, or a text that the command or test must fail with
- * @param seed the seed that found it last
  * @param endToEnd whether it must be found from what clients see alone
  * @param command the command that must fail on it, or null
  * @param test the test that must fail on it, or null
@@ -21,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 record Mutation(
         Path patch,
         String foundBy,
-        long seed,
         boolean endToEnd,
         @Nullable String command,
         @Nullable TestMethod test,
@@ -32,16 +30,14 @@ record Mutation(
     static Mutation read(Path patch) throws IOException {
         List<String> lines = Files.readAllLines(patch);
         List<String> foundBy = values(lines, "Found by: ");
-        List<String> seed = values(lines, "Seed: ");
         List<String> command = values(lines, "Command: ");
         List<String> test = values(lines, "Test: ");
-        if (foundBy.size() != 1 || seed.size() + command.size() + test.size() != 1) {
-            throw new IOException(patch + " needs a line 'Found by:', and one of 'Seed:', 'Test:' and 'Command:'");
+        if (foundBy.size() != 1 || command.size() + test.size() > 1) {
+            throw new IOException(patch + " needs a line 'Found by:', and at most one of 'Test:' and 'Command:'");
         }
         return new Mutation(
                 patch,
                 foundBy.getFirst().replace(END_TO_END, ""),
-                seed.isEmpty() ? 0 : Long.parseLong(seed.getFirst()),
                 foundBy.getFirst().endsWith(END_TO_END),
                 command.isEmpty() ? null : command.getFirst(),
                 test.isEmpty() ? null : TestMethod.parse(test.getFirst()),
@@ -73,11 +69,6 @@ record Mutation(
                 .map(source -> source.replaceFirst(".*/src/main/java[0-9]*/(.*)[.]java", "$1.class"))
                 .map(ClassLoader::getSystemResource)
                 .allMatch(found -> found != null && found.toString().startsWith(ownJars));
-    }
-
-    /** Writes the seed to try first into the patch. */
-    void remember(long found) throws IOException {
-        Files.writeString(patch, Files.readString(patch).replaceFirst("(?m)^Seed: .*", "Seed: " + found));
     }
 
     /** Patches and compiles copies of its sources below {@code scratch}, and returns the directory of the classes. */

@@ -102,7 +102,7 @@ public final class Mutations {
         TestMethod test = mutation.test();
         return test != null
                 ? testFinds(mutation, test, classes)
-                : seedsFind(mutation, classes, mutation.seed(), false, HEADER_SECONDS_MAX);
+                : seedsFind(mutation, classes, 1, false, HEADER_SECONDS_MAX);
     }
 
     private boolean seedsFind(Mutation mutation, Path classes, long first, boolean fresh, long secondsMax)
@@ -117,7 +117,6 @@ public final class Mutations {
             say(mutation, "SEED " + found.seed() + " FAILS WITHOUT IT TOO");
             return false;
         }
-        if (!fresh && Boolean.getBoolean("mutations.remember")) mutation.remember(found.seed());
         say(
                 mutation,
                 "found by " + (fresh ? "fresh " : "") + (Seeds.isLean(found.seed()) ? "lean" : "full") + " seed "
@@ -127,8 +126,8 @@ public final class Mutations {
     }
 
     /**
-     * Tries the first seed, and then the next ones, or those from 1 on after a header's. A header also says which
-     * checker's violation counts. Full seeds are skipped while they have had more than a third of the time.
+     * Tries the seeds from the first on. Unless they are fresh, only the checker that the header names counts.
+     * Full seeds are skipped while they have had more than a third of the time.
      */
     private @Nullable Report search(Mutation mutation, long first, boolean fresh, long secondsMax) {
         Map<String, Long> others = new TreeMap<>();
@@ -138,7 +137,7 @@ public final class Mutations {
         do {
             Report report = simulate(seed, !fresh && mutation.endToEnd());
             fullCreditNanos += Seeds.isLean(seed) ? report.cpuNanos() / 2 : -report.cpuNanos();
-            seed = !fresh && tried == 0 ? 1 : seed + 1;
+            seed++;
             if (!Seeds.isLean(seed) && fullCreditNanos < 0) seed++;
             tried++;
             Violation violation = report.violation();
