@@ -60,7 +60,8 @@ public final class Mutations {
         List<String> missed = new ArrayList<>();
         List<String> hidden = new ArrayList<>();
         for (long seed = 1; FRESH != null && seed <= WARM_UP_SEEDS; seed++) {
-            if (simulate(seed, false).violation() instanceof Violation found) throw found;
+            Violation found = simulate(seed, false).violation();
+            if (found != null) throw found;
         }
         if (FRESH != null) System.out.println("the seeds up to " + WARM_UP_SEEDS + " hold without a mutation");
         for (String patch : patches) {
