@@ -138,6 +138,10 @@ public final class Pruner {
         Map<String, String> failures = new ConcurrentSkipListMap<>();
         List<ObjectName> locked = List.of();
         if (!preview) {
+            // Otherwise its cluster would get this number again, and with it a ruling on what is gone.
+            if (catalog.tree().get(Setting.RESERVED) == timeline) {
+                archive.at(0).configure(trunk -> trunk.with(Setting.RESERVED_FOR, List.of()));
+            }
             journal(branch).append(unused -> pruning(items, branch));
             locked = deletePruned(branch, failures);
             removeIfEmpty(branch, failures);

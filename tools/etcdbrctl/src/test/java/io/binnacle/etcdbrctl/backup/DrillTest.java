@@ -302,6 +302,18 @@ class DrillTest extends WithWorld {
     }
 
     @Test
+    void aDroppedDrillThatReturnsGetsANewNumberAndNeedsANewRuling() throws Exception {
+        backUp(site);
+        ModelSite drill = copy(site);
+        backUp(drill);
+        accept(site);
+        new Pruner(world.archive(), World.NO_FLAGS).drop(2, false);
+        backUp(drill);
+        assertThat(timelines()).extracting(Timeline::id).containsExactly(1L, 3L);
+        requireDoubt(world.archive());
+    }
+
+    @Test
     void aDrillThatRestoresItselfDoesNotTakeTheTrunk() throws Exception {
         backUp(site);
         ModelSite drill = copy(site);
