@@ -60,7 +60,7 @@ public final class Mutations {
         List<String> missed = new ArrayList<>();
         List<String> hidden = new ArrayList<>();
         for (long seed = 1; FRESH != null && seed <= WARM_UP_SEEDS; seed++) {
-            Violation found = simulate(seed, false).violation();
+            Violation found = simulation(seed, false).run().violation();
             if (found != null) throw found;
         }
         if (FRESH != null) System.out.println("the seeds up to " + WARM_UP_SEEDS + " hold without a mutation");
@@ -114,7 +114,7 @@ public final class Mutations {
         String took = took();
         MutationAgent.swap(classes, false);
         if (found == null) return false;
-        if (!holds.computeIfAbsent(found.seed(), seed -> simulate(seed, false).violation() == null)) {
+        if (!holds.computeIfAbsent(found.seed(), seed -> simulation(seed, false).run().violation() == null)) {
             say(mutation, "SEED " + found.seed() + " FAILS WITHOUT IT TOO");
             return false;
         }
@@ -136,7 +136,9 @@ public final class Mutations {
         long fullCreditNanos = -TimeUnit.SECONDS.toNanos(2); // what the first will cost
         long seed = first;
         do {
-            Report report = simulate(seed, !fresh && mutation.endToEnd());
+            Simulation simulation = simulation(seed, !fresh && mutation.endToEnd());
+            simulation.judgesFiles &= fresh || mutation.foundBy().equals("file");
+            Report report = simulation.run();
             fullCreditNanos += Seeds.isLean(seed) ? report.cpuNanos() / 2 : -report.cpuNanos();
             seed++;
             if (!Seeds.isLean(seed) && fullCreditNanos < 0) seed++;
@@ -162,8 +164,8 @@ public final class Mutations {
         return " in %.1f CPU s".formatted(cpuSeconds() - beganSeconds);
     }
 
-    private static Report simulate(long seed, boolean endToEnd) {
-        return new Simulation(seed, Seeds.seconds(seed), Seeds.members(seed), endToEnd, null).run();
+    private static Simulation simulation(long seed, boolean endToEnd) {
+        return new Simulation(seed, Seeds.seconds(seed), Seeds.members(seed), endToEnd, null);
     }
 
     private boolean testFinds(Mutation mutation, TestMethod test, Path classes) throws IOException {

@@ -93,6 +93,9 @@ final class Simulation implements Cluster.Owner {
     /** The answered operations of the timelines that have ended. */
     private int completedBefore;
 
+    /** A file often shows a fault first, so the search for another checker's violation does without that check. */
+    boolean judgesFiles;
+
     private int leaderChanges;
     private long revision;
     /** The start of the current period with the same leader and no faults. */
@@ -106,6 +109,7 @@ final class Simulation implements Cluster.Owner {
         this.seed = seed;
         this.lean = Seeds.isLean(seed);
         this.endToEnd = endToEnd;
+        this.judgesFiles = !endToEnd;
         this.nanos = seconds * SECOND;
         this.world = new World(seed, out);
         this.situations = new Situations(world);
@@ -397,7 +401,7 @@ final class Simulation implements Cluster.Owner {
         if (!cluster.belongs(life)) return;
         timeline.look(life);
         if (!endToEnd) timeline.steps().turned(life);
-        if (!endToEnd && !world.isCorrupted() && !faults.counts().containsKey(FaultKind.ROT))
+        if (judgesFiles && !world.isCorrupted() && !faults.counts().containsKey(FaultKind.ROT))
             timeline.files().look(life);
         if (life.member().health().isReady() && starting.remove(life)) workload.visit(life.host());
         if (life.member().autopilot().count(Action.DISARM) > 0)

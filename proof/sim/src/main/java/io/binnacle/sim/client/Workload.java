@@ -123,7 +123,8 @@ public final class Workload {
             if (addresses.hosts().contains(host)) client.read(host, () -> {});
         };
         client.read(host, () -> {});
-        client.put(host, () -> {});
+        // A leader that is cut off gets a long tail, which its successor has to replace.
+        for (int left = client.random.nextInt(6) == 0 ? 8 : 1; left > 0; left--) client.put(host, () -> {});
         client.after(windowNanos, () -> client.put(client.anybody(), read));
         if (watching != null && client.random.nextInt(3) == 0) watching.open(host);
     }

@@ -12,6 +12,8 @@ enum Cue {
     SNAPSHOT,
     /** A vote is granted, so a term is about to begin. */
     VOTE,
+    /** A follower refuses entries, so its log is about to be repaired. */
+    REPAIR,
     /** A leader tells its heir to campaign. */
     HAND_OVER;
 
@@ -21,6 +23,7 @@ enum Cue {
             case APP, PROP -> message.entries().stream().anyMatch(Entry::changesMembership) ? CHANGE : null;
             case SNAP -> SNAPSHOT;
             case VOTE_RESP -> message.reject() ? null : VOTE;
+            case APP_RESP -> message.reject() ? REPAIR : null;
             case TIMEOUT_NOW -> HAND_OVER;
             default -> null;
         };
