@@ -114,7 +114,8 @@ public final class Mutations {
         String took = took();
         MutationAgent.swap(classes, false);
         if (found == null) return false;
-        if (!holds.computeIfAbsent(found.seed(), seed -> simulation(seed, false).run().violation() == null)) {
+        if (!holds.computeIfAbsent(
+                found.seed(), seed -> simulation(seed, false).run().violation() == null)) {
             say(mutation, "SEED " + found.seed() + " FAILS WITHOUT IT TOO");
             return false;
         }

@@ -2,7 +2,7 @@ package io.binnacle.sim.check;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.binnacle.api.authpb.Permission.Type;
+import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
@@ -189,8 +189,10 @@ public final class RightsCheck {
         if (!model.isOn() || RightsModel.name(request).equals("Authenticate")) return true;
         if (user.isEmpty()) return doubt && !RightsModel.name(request).matches("Put|Range|DeleteRange|WatchCreate");
         if (model.has(user, "root")) return true;
-        BiPredicate<ByteString, ByteString> reads = (key, end) -> model.covers(user, Type.READ, key, end, doubt);
-        BiPredicate<ByteString, ByteString> writes = (key, end) -> model.covers(user, Type.WRITE, key, end, doubt);
+        BiPredicate<ByteString, ByteString> reads =
+                (key, end) -> model.covers(user, Permission.Type.READ, key, end, doubt);
+        BiPredicate<ByteString, ByteString> writes =
+                (key, end) -> model.covers(user, Permission.Type.WRITE, key, end, doubt);
         ByteString one = ByteString.EMPTY;
         // Whoever uses a lease must be allowed to write all its keys.
         LongPredicate owns = lease -> lease == 0

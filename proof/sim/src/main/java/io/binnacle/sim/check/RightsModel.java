@@ -3,7 +3,6 @@ package io.binnacle.sim.check;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.binnacle.api.authpb.Permission;
-import io.binnacle.api.authpb.Permission.Type;
 import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleRevokePermissionRequest;
 import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
@@ -72,14 +71,14 @@ record RightsModel(Set<RightsModel.Fact> facts) {
     }
 
     /** Whether a user's roles cover a range; {@code doubt} for an empty one, which etcd decides by accident. */
-    boolean covers(String user, Type type, ByteString key, ByteString end, boolean doubt) {
+    boolean covers(String user, Permission.Type type, ByteString key, ByteString end, boolean doubt) {
         if (isEmpty(key, end)) return doubt;
         String from = KvHistory.name(key);
         for (String before = null; !from.equals(before); ) {
             before = from;
             for (Fact fact : facts) {
                 if (!(fact.detail instanceof Permission right) || !has(user, fact.role)) continue;
-                boolean fits = right.getPermType() == type || right.getPermType() == Type.READWRITE;
+                boolean fits = right.getPermType() == type || right.getPermType() == Permission.Type.READWRITE;
                 String to = end(right.getKey(), right.getRangeEnd());
                 if (fits && KvHistory.name(right.getKey()).compareTo(from) <= 0 && from.compareTo(to) < 0) from = to;
             }

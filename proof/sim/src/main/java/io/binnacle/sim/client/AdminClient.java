@@ -17,7 +17,7 @@ final class AdminClient extends Client {
     private static final int SAVED = 0;
 
     /** The most revisions that a compaction keeps. In some seeds that is all of them. */
-    private final int keptMax = workload.lean ? 4 << 2 * random.nextInt(5) : 30;
+    private final int keptMax = workload.lean ? 4 << (2 * random.nextInt(5)) : 30;
 
     AdminClient(Workload workload) {
         super(workload, "admin-client", TIMEOUT_NANOS);
