@@ -57,9 +57,9 @@ final class KvClient extends Client {
 
     void read(Host host, Runnable then) {
         RangeRequest range = requests.draw(RangeRequest.newBuilder()).build();
-        // A stream with a sort target and no order sorts each chunk by itself, and their size is the member's choice.
-        boolean streams = random.nextInt(4) == 0 && (range.getSortTargetValue() == 0 || range.getSortOrderValue() > 0);
-        if (streams) {
+        // As in etcd, a stream's chunks show in its result with a negative revision, or a sort target and no order.
+        boolean whole = range.getRevision() >= 0 && (range.getSortTargetValue() == 0 || range.getSortOrderValue() > 0);
+        if (random.nextInt(4) == 0 && whole) {
             send(host, Rpc.rangeStream(), range, then);
         } else {
             send(host, Rpc.range(), range, then);
@@ -69,7 +69,7 @@ final class KvClient extends Client {
     /** Sends a request and records the contents of the response. */
     private <Q extends Message, T extends Message> void send(Host host, Method<Q, T> method, Q request, Runnable then) {
         Operation operation = new Operation(number, request, world.now());
-        if (method.equals(Rpc.rangeStream()) && request instanceof RangeRequest range && range.getRevision() <= 0) {
+        if (method.equals(Rpc.rangeStream()) && request instanceof RangeRequest range && range.getRevision() == 0) {
             operation.streamedFrom(range.getSerializable() ? 1 : records.seenRevision());
         }
         records.operations.add(operation);
