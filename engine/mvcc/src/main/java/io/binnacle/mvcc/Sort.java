@@ -69,9 +69,10 @@ public final class Sort {
 
     private static long sum(Op request, ToLongFunction<Range> pairsOf) {
         if (request instanceof Range range) return isNeeded(range) ? pairsOf.applyAsLong(range) : 0;
+        if (!(request instanceof Txn outer)) return 0;
         long pairs = 0;
         Queue<Txn> txns = new ArrayDeque<>(0);
-        for (Txn txn = request instanceof Txn outer ? outer : null; txn != null; txn = txns.poll()) {
+        for (Txn txn = outer; txn != null; txn = txns.poll()) {
             for (List<Op> branch : List.of(txn.success(), txn.failure())) {
                 for (Op op : branch) {
                     if (op instanceof Txn nested) txns.add(nested);

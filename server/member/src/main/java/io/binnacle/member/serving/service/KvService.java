@@ -27,7 +27,6 @@ import io.binnacle.mvcc.KvExecutor;
 import io.binnacle.mvcc.KvRefusal;
 import io.binnacle.mvcc.Outcome;
 import io.binnacle.mvcc.RequestCheck;
-import io.binnacle.mvcc.Sort;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
@@ -143,16 +142,13 @@ public final class KvService {
             if (!loaded && longReads.loadsFirst(call, now.kv(), request, () -> readRange(call, request, true))) return;
             long began = call.loop().nanoTime();
             long keys = KvExecutor.keysToVisit(now.kv(), request);
-            if (longReads.onLoop(now.kv(), Math.max(keys, Sort.pairsHeld(now.kv(), request)))) {
-                replyRange(call, request, keys, KvExecutor.range(now.kv(), request), began);
-            } else {
-                longReads.answerIfItFits(
-                        call,
-                        now.kv(),
-                        request,
-                        wanted -> KvExecutor.range(now.kv(), request, wanted),
-                        outcome -> replyRange(call, request, keys, outcome, began));
-            }
+            longReads.answer(
+                    call,
+                    now.kv(),
+                    request,
+                    keys,
+                    wanted -> KvExecutor.range(now.kv(), request, wanted),
+                    outcome -> replyRange(call, request, keys, outcome, began));
         } catch (RuntimeException failed) {
             new DamageReply(services, call).sendFor(failed);
         } finally {
@@ -238,12 +234,13 @@ public final class KvService {
             if (!loaded && longReads.loadsFirst(call, now.kv(), request, () -> readTxn(call, request, true))) return;
             ReadReply reply = new ReadReply(services, call, () -> readTxn(call, request, false), () -> {});
             long keys = KvExecutor.keysToVisit(now.kv(), request);
-            if (longReads.onLoop(now.kv(), Math.max(keys, Sort.pairsHeld(now.kv(), request)))) {
-                reply.send(KvExecutor.readTxn(now.kv(), request));
-            } else {
-                longReads.answerIfItFits(
-                        call, now.kv(), request, wanted -> KvExecutor.readTxn(now.kv(), request, wanted), reply::send);
-            }
+            longReads.answer(
+                    call,
+                    now.kv(),
+                    request,
+                    keys,
+                    wanted -> KvExecutor.readTxn(now.kv(), request, wanted),
+                    reply::send);
         } catch (RuntimeException failed) {
             new DamageReply(services, call).sendFor(failed);
         } finally {

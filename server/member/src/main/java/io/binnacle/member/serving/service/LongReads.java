@@ -69,19 +69,28 @@ final class LongReads {
         }
     }
 
-    /** Like {@link #answer}, for a request that writes nothing. It is refused if the pairs it sorts do not fit. */
-    void answerIfItFits(
+    /**
+     * Runs a request that writes nothing, on the loop if it is short. It is refused if the pairs it sorts do not fit.
+     *
+     * @param keys about how many it visits
+     */
+    void answer(
             UnaryCall call,
             MvccView view,
             Op request,
+            long keys,
             Function<BooleanSupplier, Outcome> read,
             Consumer<Outcome> then) {
         long pairsMax = Sort.pairsHeld(view, request);
+        if (onLoop(view, Math.max(keys, pairsMax))) {
+            then.accept(read.apply(() -> true));
+            return;
+        }
         Function<BooleanSupplier, Outcome> checked =
                 wanted -> canSort(pairsMax) || canSort(Sort.pairsFound(view, request, wanted))
                         ? read.apply(wanted)
                         : new Outcome.Refused(KvRefusal.NO_SORT_MEMORY);
-        answer(call, view, pairsMax, checked, then);
+        answerElsewhere(call, view, pairsMax, checked, then);
     }
 
     /**
@@ -89,7 +98,7 @@ final class LongReads {
      *
      * @param sortedPairs what the read {@linkplain Sort#pairsHeld holds} while it sorts
      */
-    void answer(
+    void answerElsewhere(
             UnaryCall call,
             MvccView view,
             long sortedPairs,

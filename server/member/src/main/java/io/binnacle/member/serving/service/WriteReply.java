@@ -48,7 +48,7 @@ record WriteReply(Services services, LongReads longReads, UnaryCall call, WriteA
             if (longReads.onLoop(view, Math.max(answer.keysToVisit(), sorted))) {
                 reply.sendOrRepeat(answer.read(view, () -> true));
             } else {
-                longReads.answer(call, view, sorted, wanted -> answer.read(view, wanted), reply::send);
+                longReads.answerElsewhere(call, view, sorted, wanted -> answer.read(view, wanted), reply::send);
             }
         } catch (RuntimeException failed) {
             new DamageReply(services, call).sendFor(failed);
