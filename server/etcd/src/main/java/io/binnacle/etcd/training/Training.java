@@ -1,5 +1,6 @@
 package io.binnacle.etcd.training;
 
+import io.binnacle.base.Threads;
 import io.binnacle.client.TrainingTls;
 import io.binnacle.etcd.Etcd;
 import io.binnacle.etcd.Machine;
@@ -8,6 +9,7 @@ import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.flags.Flags;
 import io.binnacle.etcd.log.JournalSocket;
 import io.binnacle.etcd.log.Logs;
+import io.binnacle.etcd.proxy.ProxyCommand;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,15 +18,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.net.SocketFactory;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Run by the launcher to train the ahead-of-time cache (ADR 0005). Starts a single member and two TLS clusters in their
- * own directories on free loopback ports, sends {@link TrainingCalls}, then closes them. Last, it starts as the program
- * does. Runs on the main thread; exits with 0 if every call got a response and throws otherwise.
+ * Run by the launcher to train the ahead-of-time cache (ADR 0005). Starts a single member with a gRPC proxy, and two
+ * TLS clusters, in their own directories on free loopback ports, and sends them {@link TrainingCalls}. Last, it starts
+ * as the program does. Runs on the main thread; exits with 0 if every call got a response and throws otherwise.
  */
 final class Training {
     /** Enough for the quick compiler to take every method that runs once in a request. */
@@ -32,13 +34,20 @@ final class Training {
 
     private static final int MEMBERS = 2; // enough for an election, streams and appends between members
 
+    private interface Client {
+        void use(InetSocketAddress server) throws Exception;
+    }
+
     private Training() {}
 
     /** Takes one argument: the directory to create. */
     public static void main(String[] arguments) throws Exception {
         Path directory = Path.of(arguments[0]);
-        train(directory.resolve("alone"), 1, "http", List.of("--snapshot-count=1000"), SocketFactory.getDefault());
-        train(directory.resolve("auto"), MEMBERS, "https", List.of("--auto-tls", "--peer-auto-tls"), null);
+        train(directory.resolve("alone"), 1, "http", List.of("--snapshot-count=1000"), member -> {
+            call(member, SocketFactory.getDefault());
+            call(startProxy(member), SocketFactory.getDefault());
+        });
+        train(directory.resolve("auto"), MEMBERS, "https", List.of("--auto-tls", "--peer-auto-tls"), unused -> {});
         trainCertificates(directory);
         // This member ends only with the process. The environment is that of a real member, and must not reach it.
         Etcd.launch(line(directory.resolve("program"), 0, "http", freePeers(1, "http")), Map.of());
@@ -55,17 +64,12 @@ final class Training {
             flags.add("--" + side + "trusted-ca-file=" + tls.authority());
             flags.add("--" + side + "client-cert-auth");
         }
-        train(
-                directory.resolve("cluster"),
-                MEMBERS,
-                "https",
-                flags,
-                tls.context().getSocketFactory());
+        SocketFactory sockets = tls.context().getSocketFactory();
+        train(directory.resolve("cluster"), MEMBERS, "https", flags, member -> call(member, sockets));
     }
 
-    /** Starts a cluster and calls each member; without sockets, it only starts and stops. */
-    private static void train(
-            Path directory, int size, String scheme, List<String> flags, @Nullable SocketFactory sockets)
+    /** Starts a cluster, lets the client use each member, and stops it. */
+    private static void train(Path directory, int size, String scheme, List<String> flags, Client client)
             throws Exception {
         List<String> peers = freePeers(size, scheme);
         List<Server> members = new ArrayList<>();
@@ -79,24 +83,39 @@ final class Training {
                 members.add(new Server(config, Machine.REAL, line, why -> halt.run(), () -> {}, halt));
             }
             for (Server member : members) member.serveWhenReady();
-            if (sockets == null) return;
-            for (Server member : members) {
-                InetSocketAddress address = member.clientAddress();
-                try (TrainingConnection connection = TrainingConnection.open(address, sockets)) {
-                    TrainingCalls calls = new TrainingCalls(connection);
-                    calls.frequent(ROUNDS);
-                    calls.occasional();
-                }
-                for (String path : List.of("/health", "/version", "/metrics")) {
-                    TrainingConnection.http(address, sockets, path, "");
-                }
-                // The first JSON request holds up every event loop that gets one, so its classes must be in the cache.
-                TrainingConnection.http(address, sockets, "/v3/kv/put", "{\"key\":\"aw==\",\"value\":\"dg==\"}");
-                TrainingConnection.http(address, sockets, "/v3/kv/range", "{\"key\":\"aw==\"}");
-            }
+            for (Server member : members) client.use(member.clientAddress());
         } finally {
             for (Server member : members) member.close();
         }
+    }
+
+    private static void call(InetSocketAddress server, SocketFactory sockets) throws IOException {
+        try (TrainingConnection connection = TrainingConnection.open(server, sockets)) {
+            TrainingCalls calls = new TrainingCalls(connection);
+            calls.frequent(ROUNDS);
+            calls.occasional();
+        }
+        for (String path : List.of("/health", "/version", "/metrics")) {
+            TrainingConnection.http(server, sockets, path, "");
+        }
+        // The first JSON request holds up every event loop that gets one, so its classes must be in the cache.
+        TrainingConnection.http(server, sockets, "/v3/kv/put", "{\"key\":\"aw==\",\"value\":\"dg==\"}");
+        TrainingConnection.http(server, sockets, "/v3/kv/range", "{\"key\":\"aw==\"}");
+    }
+
+    /** The proxy ends only with the process. */
+    private static InetSocketAddress startProxy(InetSocketAddress member) throws IOException {
+        int port = freePort();
+        List<String> line = List.of(
+                "grpc-proxy", "start", "--endpoints=127.0.0.1:" + member.getPort(), "--listen-addr=127.0.0.1:" + port);
+        CompletableFuture<InetSocketAddress> ready = new CompletableFuture<>();
+        Runnable serves = () -> ready.complete(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        Threads.platform("proxy", (unused, thrown) -> ready.completeExceptionally(thrown))
+                .start(() -> {
+                    int code = new ProxyCommand(System.out, System.err, serves).run(line);
+                    ready.completeExceptionally(new IOException("the proxy ended with code " + code));
+                });
+        return ready.join();
     }
 
     private static List<String> line(Path directory, int number, String scheme, List<String> peers) {

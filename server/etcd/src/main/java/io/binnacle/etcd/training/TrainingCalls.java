@@ -45,13 +45,18 @@ final class TrainingCalls {
                 LeaseKeepAliveRequest.newBuilder().setID(LEASE).build().toByteArray());
     }
 
-    /** Sends puts, gets and guarded updates: mostly one at a time, as under a light load, and now and then a burst. */
+    /**
+     * Sends puts, gets and guarded updates: mostly one at a time, as under a light load. Now and then they come as a
+     * burst, with lists that are long enough to need permits.
+     */
     void frequent(int rounds) throws IOException {
         for (int round = 1; round <= rounds; round++) {
             int count = round % 50 == 0 ? 50 : 1;
             together("KV/Put", count, number -> put(number).setLease(number % 10 == 0 ? LEASE : 0));
             together("KV/Range", count, number -> get(number).setSerializable(number % 4 == 0));
             together("KV/Txn", count, TrainingCalls::guardedUpdate);
+            if (count > 1)
+                together("KV/Range", count, number -> get(0).setRangeEnd(END).setLimit(2 * count));
             sent += count;
         }
     }
