@@ -3,6 +3,7 @@ package io.binnacle.backend;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.bolt.BoltBucket;
+import io.binnacle.bolt.BoltCursor;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -115,15 +116,15 @@ public final class Checkpoint implements AutoCloseable {
     }
 
     /**
-     * Visits the pairs of the named bucket, starting at a key. Used for hashes, which cover whatever the file contains.
-     * The checkpoint must be ready.
-     *
-     * @param to null for no upper bound
+     * Visits the pairs of the named bucket from a key on, as {@link BackendView#pass} does. Used for hashes, which
+     * cover whatever the file contains. The checkpoint must be ready.
      */
-    public void scan(Bytes bucketName, Bytes from, @Nullable Bytes to, BackendView.ScanVisitor visitor) {
+    public void pass(Bytes bucketName, Bytes from, BackendView.ScanVisitor visitor) {
         BoltBucket bucket = held().snapshot().bucket(bucketName);
         if (bucket == null) return;
-        new MergedScan(List.of(new PairSource.OfFile(bucket.scan(), from))).run(to, visitor);
+        BoltCursor cursor = bucket.pass();
+        if (cursor.seek(from)) cursor.rest(null, visitor::accept);
+        cursor.finish();
     }
 
     /** Releases the pages. Idempotent. May be called before the checkpoint is ready; the commit still happens. */

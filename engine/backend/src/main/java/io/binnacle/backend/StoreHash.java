@@ -37,13 +37,13 @@ public final class StoreHash {
             if (!bucketBegun) take(name);
             bucketBegun = true;
             boolean isMeta = name.equals(Bucket.META.bucketName());
-            source.scan(name, next, null, (key, value) -> {
-                next = key.append((byte) 0); // the smallest key above this one
+            source.pass(name, next, (key, value) -> {
                 if (!(isMeta && isOwn(key))) {
                     take(key);
                     take(value);
                 }
-                return --left[0] > 0;
+                if (--left[0] == 0) next = key.append((byte) 0); // the smallest key above this one
+                return left[0] > 0;
             });
             if (left[0] > 0) {
                 bucket++;

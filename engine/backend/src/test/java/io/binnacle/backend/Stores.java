@@ -67,7 +67,10 @@ final class Stores {
     /** A readable copy of a checkpoint's contents. */
     static List<Map.Entry<Bytes, Bytes>> contents(Checkpoint checkpoint, Bucket bucket) {
         List<Map.Entry<Bytes, Bytes>> pairs = new ArrayList<>();
-        checkpoint.scan(bucket.bucketName(), Bytes.EMPTY, null, (key, value) -> pairs.add(Map.entry(key, value)));
+        checkpoint.pass(
+                bucket.bucketName(),
+                Bytes.EMPTY,
+                (key, value) -> pairs.add(Map.entry(Bytes.of(key.toByteArray()), Bytes.of(value.toByteArray()))));
         return pairs;
     }
 }

@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  * unquoted, bytes in base64.
  */
 final class JsonForm {
-    private static final int PIECE_CHARS = 1 << 14;
-    private static final int BYTES_AT_ONCE = 3 << 12; // a whole number of base64 groups
-
     private final StringBuilder buffer = new StringBuilder(512);
     private final JsonWriter json = new JsonWriter(buffer);
     private final boolean idsInHex;
@@ -107,14 +104,12 @@ final class JsonForm {
 
     private void bytes(ByteString bytes) {
         json.next().append('"');
-        for (int at = 0; at < bytes.size(); at += BYTES_AT_ONCE) {
-            byte[] some = bytes.substring(at, Math.min(bytes.size(), at + BYTES_AT_ONCE))
-                    .toByteArray();
-            buffer.append(Base64.getEncoder().encodeToString(some));
-            if (out != null && buffer.length() >= PIECE_CHARS) {
-                out.print(json.toString());
-                buffer.setLength(0);
-            }
+        if (out == null) {
+            buffer.append(Base64.getEncoder().encodeToString(bytes.toByteArray()));
+        } else {
+            out.print(json.toString());
+            buffer.setLength(0);
+            out.write(Base64.getEncoder().encode(bytes.toByteArray()));
         }
         buffer.append('"');
     }

@@ -135,7 +135,7 @@ final class SnapshotStatus {
             BoltBucket bucket = snapshot.bucket(name);
             if (bucket == null) continue;
             boolean keys = name.equals(Bucket.KEY.bucketName());
-            BoltCursor cursor = bucket.cursor();
+            BoltCursor cursor = bucket.pass();
             for (boolean more = cursor.first(); more; more = cursor.next()) {
                 Bytes key = cursor.key();
                 Bytes value = cursor.value();
@@ -146,6 +146,7 @@ final class SnapshotStatus {
                     live.change(KeyValue.key(value), !RevisionKey.isTombstone(key));
                 }
             }
+            cursor.finish();
             if (name.equals(Bucket.META.bucketName())) {
                 Bytes stored = bucket.get(MetaKeys.STORAGE_VERSION);
                 version = stored == null ? "" : stored.toUtf8();
