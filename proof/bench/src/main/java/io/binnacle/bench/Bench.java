@@ -1,5 +1,6 @@
 package io.binnacle.bench;
 
+import io.binnacle.bench.operations.Programs;
 import io.binnacle.bench.process.Tool;
 import io.binnacle.bench.scenario.Bed;
 import io.binnacle.bench.scenario.Figures;
@@ -62,6 +63,7 @@ public final class Bench {
     private boolean run() throws IOException, InterruptedException, Options.UsageError {
         List<Scenario> chosen = chosen();
         if (options.list()) {
+            out.printf("%-18s %s%n", AllOperations.NAME, AllOperations.ABOUT);
             for (Scenario scenario : chosen) out.printf("%-18s %s%n", scenario.name(), scenario.about());
             return true;
         }
@@ -78,7 +80,8 @@ public final class Bench {
         String setting = LocalDate.now(ZoneOffset.UTC) + ", commit " + checkout.commit() + ", " + Machine.describe()
                 + "; " + first + "; " + second;
         out.println(setting);
-        boolean good = true;
+        boolean good =
+                !options.names().contains(AllOperations.NAME) || compareAll(first, second, work, setting, results);
         for (Scenario scenario : chosen) {
             a.clear(); // left over from an interrupted run
             b.clear();
@@ -103,6 +106,7 @@ public final class Bench {
         if (options.names().isEmpty()) return all;
         List<Scenario> chosen = new ArrayList<>();
         for (String name : options.names()) {
+            if (name.equals(AllOperations.NAME)) continue;
             chosen.add(all.stream()
                     .filter(each -> each.name().equals(name))
                     .findFirst()
@@ -125,21 +129,50 @@ public final class Bench {
                 comparison.add(ofA, scenario.compares() ? runOnce(b, run, scenario) : new Figures());
             }
         }
-        StringBuilder body = new StringBuilder(scenario.about()).append(".\n\n").append(comparison.table());
-        for (String failure : comparison.failures()) {
-            body.append('\n').append(Comparison.FAILED).append(failure).append('\n');
+        String body = section(scenario.about(), comparison.table(), comparison.failures())
+                + footer(scenario.name(), setting, startNanos);
+        out.println(body);
+        results.replace(scenario.name(), body);
+        return comparison.failures().isEmpty();
+    }
+
+    private boolean compareAll(Contender a, Contender b, Path work, String setting, ResultsFile results)
+            throws IOException, InterruptedException {
+        long startNanos = System.nanoTime();
+        List<Programs> programs = new ArrayList<>(List.of(
+                new Programs(a.name(), Path.of(options.a().getFirst())),
+                new Programs(b.name(), Path.of(options.b().getFirst()))));
+        if (!options.against().isEmpty()) {
+            programs.add(new Programs(
+                    options.against(), Checkout.cloned(root, options.against()).resolve("bin/etcd")));
         }
-        body.append(String.format(
+        OperationTable table = new AllOperations(options, programs, work, out).run();
+        List<String> failures = table.regressions().stream()
+                .map(name -> name + " is a quarter slower than on " + options.against() + " in each run")
+                .toList();
+        String body = section(AllOperations.ABOUT + " (" + options.seed() + ")", table.text(), failures)
+                + footer(AllOperations.NAME, setting, startNanos);
+        out.println("\n" + body);
+        if (options.only().pattern().isEmpty()) results.replace(AllOperations.NAME, body);
+        return failures.isEmpty();
+    }
+
+    private static String section(String about, String table, List<String> failures) {
+        StringBuilder body = new StringBuilder(about).append(".\n\n").append(table);
+        for (String failure : failures)
+            body.append('\n').append(Comparison.FAILED).append(failure).append('\n');
+        return body.toString();
+    }
+
+    private String footer(String name, String setting, long startNanos) {
+        return String.format(
                 Locale.ROOT,
                 "%n%s; %s each, %d s; repeat with `bin/bench %s%s`%n",
                 setting,
                 options.runs() == 1 ? "1 run" : options.runs() + " runs",
                 (System.nanoTime() - startNanos) / 1_000_000_000L,
-                scenario.name(),
-                optionsGiven()));
-        out.println(body);
-        results.replace(scenario.name(), body.toString());
-        return comparison.failures().isEmpty();
+                name,
+                optionsGiven());
     }
 
     /** The arguments, excluding scenario names. */

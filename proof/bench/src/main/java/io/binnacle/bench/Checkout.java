@@ -2,6 +2,7 @@ package io.binnacle.bench;
 
 import io.binnacle.bench.process.Tool;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,16 @@ record Checkout(List<String> history, boolean shallow, List<String> changes) {
                     + ", not a build of " + commit() + "; run mvn -DskipTests package");
         }
         return Optional.empty();
+    }
+
+    /** A clone of the repository at this commit, which is made on first use. Its launchers build it. */
+    static Path cloned(Path root, String commit) throws IOException, InterruptedException {
+        String hash = git(root, "rev-parse", "--verify", "--end-of-options", commit + "^{commit}")
+                .getFirst();
+        Path clone = root.resolve("proof/bench/target/commits").resolve(hash);
+        if (!Files.exists(clone)) git(root, "clone", "--quiet", "--no-checkout", ".", clone.toString());
+        git(clone, "checkout", "--quiet", hash);
+        return clone;
     }
 
     private static List<String> git(Path root, String... arguments) throws IOException, InterruptedException {

@@ -3,9 +3,12 @@ package io.binnacle.bench;
 import io.binnacle.bench.scenario.Scale;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * @param b the second server's command
  * @param etcdBenchmark etcd's load generator; null if it was not found
  * @param out where results are written
+ * @param seed gives the sizes of {@code all}
+ * @param only is found in the names of the operations that {@code all} runs
+ * @param against the earlier commit beside which {@code all} runs; empty for none
  */
 record Options(
         List<String> names,
@@ -28,12 +34,16 @@ record Options(
         List<String> a,
         List<String> b,
         @Nullable Path etcdBenchmark,
-        Path out) {
+        Path out,
+        long seed,
+        Pattern only,
+        String against) {
 
     /** The page in the repository, which takes only runs that can be repeated from a commit. */
     static final String RECORDED = "proof/bench/RESULTS.md";
 
     private static final int RUNS = 5;
+    private static final int RUNS_OF_ALL = 3;
     /** The upper limit for both runs and parts. */
     private static final int NUMBER_MAX = Scale.QUICK_PART;
 
@@ -48,10 +58,11 @@ record Options(
 
     static final String USAGE = """
         bin/bench [NAME...] [--runs N] [--quick] [--a COMMAND] [--b COMMAND] [--out FILE]
+        bin/bench all [--against COMMIT] [--seed N] [--only REGEX] [--runs N] [--quick] [--out FILE]
         bin/bench --list
         bin/bench micro [JMH ARGUMENTS]
 
-        Runs the named scenarios, or all, alternately on servers A and B and prints A / B.
+        Runs the named scenarios, or every one, alternately on servers A and B and prints A / B.
           --runs N      runs of each server (5)
           --part N      one Nth of the requests, keys and pauses (1)
           --quick       --part 100, one run, lower rates: a smoke test
@@ -59,6 +70,10 @@ record Options(
           --b COMMAND   server B ($BINNACLE_ETCD37/server, or what proof/interop/build made)
           --out FILE    results (proof/bench/RESULTS.md; with --quick proof/bench/target/RESULTS-quick.md)
 
+        "all" times every feature through every interface in 3 runs, with the tools that lie beside A and B.
+          --against COMMIT  also builds and runs this commit, and fails if A is a quarter slower in each run
+          --seed N          draws the sizes (a new one)
+          --only REGEX      the operations whose names have a match; such a run is not recorded
         RESULTS.md takes a run only if A is a build of the current commit and no file but Markdown differs
         from it. Other runs go to proof/bench/target/RESULTS-unrecorded.md.
         """;
@@ -78,16 +93,22 @@ record Options(
         List<String> a = List.of(root.resolve("bin/etcd").toString());
         List<String> b = List.of(etcd.resolve("server").toString());
         Path out = null;
+        long seed = new SecureRandom().nextInt(Integer.MAX_VALUE);
+        Pattern only = Pattern.compile("");
+        String against = "";
         for (Iterator<String> rest = arguments.iterator(); rest.hasNext(); ) {
             String argument = rest.next();
             switch (argument) {
-                case "--runs" -> runs = number(argument, value(argument, rest));
+                case "--runs" -> runs = number(argument, rest);
                 case "--quick" -> part = Scale.QUICK_PART;
-                case "--part" -> part = number(argument, value(argument, rest));
+                case "--part" -> part = number(argument, rest);
                 case "--list" -> list = true;
                 case "--a" -> a = List.of(value(argument, rest).split(" ", -1));
                 case "--b" -> b = List.of(value(argument, rest).split(" ", -1));
                 case "--out" -> out = Path.of(value(argument, rest));
+                case "--seed" -> seed = parsed(argument, rest, Long::parseLong);
+                case "--only" -> only = parsed(argument, rest, Pattern::compile);
+                case "--against" -> against = value(argument, rest);
                 default -> {
                     if (argument.startsWith("-")) throw new UsageError("unknown option " + argument);
                     names.add(argument);
@@ -97,7 +118,9 @@ record Options(
         Path benchmark = etcd.resolveSibling("benchmark").resolve("benchmark");
         return new Options(
                 List.copyOf(names),
-                runs > 0 ? runs : part == Scale.QUICK_PART ? 1 : RUNS,
+                runs > 0
+                        ? runs
+                        : part == Scale.QUICK_PART ? 1 : names.contains(AllOperations.NAME) ? RUNS_OF_ALL : RUNS,
                 part,
                 list,
                 a,
@@ -105,7 +128,10 @@ record Options(
                 Files.isExecutable(benchmark) ? benchmark : null,
                 out != null
                         ? out
-                        : root.resolve(part == Scale.QUICK_PART ? "proof/bench/target/RESULTS-quick.md" : RECORDED));
+                        : root.resolve(part == Scale.QUICK_PART ? "proof/bench/target/RESULTS-quick.md" : RECORDED),
+                seed,
+                only,
+                against);
     }
 
     private static String value(String option, Iterator<String> rest) throws UsageError {
@@ -113,13 +139,17 @@ record Options(
         return rest.next();
     }
 
-    private static int number(String option, String text) throws UsageError {
+    private static <T> T parsed(String option, Iterator<String> rest, Function<String, T> parser) throws UsageError {
         try {
-            int number = Integer.parseInt(text);
-            if (number >= 1 && number <= NUMBER_MAX) return number;
-        } catch (NumberFormatException e) {
-            throw new UsageError(option + " " + text + " is not a number");
+            return parser.apply(value(option, rest));
+        } catch (IllegalArgumentException malformed) {
+            throw new UsageError(option + " cannot be read: " + malformed.getMessage());
         }
-        throw new UsageError(option + " takes 1 to " + NUMBER_MAX);
+    }
+
+    private static int number(String option, Iterator<String> rest) throws UsageError {
+        int number = parsed(option, rest, Integer::parseInt);
+        if (number < 1 || number > NUMBER_MAX) throw new UsageError(option + " takes 1 to " + NUMBER_MAX);
+        return number;
     }
 }

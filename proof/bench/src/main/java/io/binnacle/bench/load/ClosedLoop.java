@@ -1,6 +1,7 @@
 package io.binnacle.bench.load;
 
 import io.binnacle.bench.process.MeasuredServer;
+import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -42,6 +43,17 @@ public final class ClosedLoop implements Load {
     /** Keys 0, 1, 2 and so on. */
     public static ClosedLoop ascending(int port, int connections, int streams, Request request) {
         return new ClosedLoop(Connections.to(port, connections), streams, request, 0);
+    }
+
+    /** Sends the request for so many keys in ascending order, and fails unless each succeeds. */
+    public static void sweep(MeasuredServer server, Request request, long keys)
+            throws IOException, InterruptedException {
+        try (ClosedLoop load = ascending(server.clientPort(), 10, 100, request)) {
+            LoadResult result = load.run(server, keys);
+            if (result.failed() > 0) {
+                throw new IOException(result.failed() + " requests failed, " + result.firstFailure());
+            }
+        }
     }
 
     @Override

@@ -11,7 +11,7 @@ public final class Connections implements AutoCloseable {
 
     private final List<Connection> all;
 
-    private Connections(List<Connection> all) {
+    public Connections(List<Connection> all) {
         this.all = all;
     }
 

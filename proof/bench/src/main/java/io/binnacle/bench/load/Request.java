@@ -1,5 +1,6 @@
 package io.binnacle.bench.load;
 
+import com.google.protobuf.MessageLite;
 import io.binnacle.api.kv.Compare;
 import io.binnacle.api.kv.Op;
 import io.binnacle.api.kv.Put;
@@ -108,6 +109,11 @@ public final class Request {
                 prefix);
     }
 
+    /** A request without a numbered key. */
+    public static Request of(Method method, MessageLite.Builder message) {
+        return new Request(method, Bytes.of(message.build().toByteArray()));
+    }
+
     /** A request whose first fields, if it has any, are numbers such as a revision. */
     public static Request ofNumbers(Method method, long... numbers) {
         ProtoWriter writer = new ProtoWriter(32);
@@ -144,7 +150,7 @@ public final class Request {
     /**
      * The message with the given number, 0 to 10^10 - 1, in its key; the original message if it has no numbered key.
      */
-    byte[] message(long number) {
+    public byte[] message(long number) {
         if (digitsAt.length == 0) return message;
         byte[] copy = message.clone();
         for (int first : digitsAt) {
@@ -197,7 +203,7 @@ public final class Request {
     }
 
     /** Bytes that do not compress away and are the same in every run. */
-    private static Bytes value(int bytes) {
+    public static Bytes value(int bytes) {
         byte[] value = new byte[bytes];
         new java.util.Random(bytes).nextBytes(value);
         return Bytes.of(value);

@@ -20,6 +20,9 @@ public record ProcReading(long cpuNanos, long anonymousBytes, long residentBytes
     /** Linux reports times to user space in hundredths of a second on every architecture. */
     private static final long NANOS_PER_TICK = 10_000_000;
 
+    private static final int OWN_TIME_FIELD = 14;
+    private static final int CHILDREN_TIME_FIELD = 16;
+
     public static ProcReading of(long pid) throws IOException {
         Path proc = Path.of("/proc", Long.toString(pid));
         String status = Files.readString(proc.resolve("status"));
@@ -59,9 +62,19 @@ public record ProcReading(long cpuNanos, long anonymousBytes, long residentBytes
     }
 
     static long cpuNanos(long pid) throws IOException {
+        return timeNanos(pid, OWN_TIME_FIELD);
+    }
+
+    /** The CPU time of the programs that this process has run to their end. */
+    public static long endedChildrenCpuNanos() throws IOException {
+        return timeNanos(ProcessHandle.current().pid(), CHILDREN_TIME_FIELD);
+    }
+
+    /** Adds the user time in this field and the system time after it. */
+    private static long timeNanos(long pid, int field) throws IOException {
         String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1); // starts at field 3, the state
-        return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) * NANOS_PER_TICK;
+        return (Long.parseLong(fields[field - 3]) + Long.parseLong(fields[field - 2])) * NANOS_PER_TICK;
     }
 
     private static long voluntarySwitches(Path tasks) throws IOException {

@@ -17,9 +17,24 @@ public final class Tool {
      * @throws IOException if it fails or times out; the message contains the tail of the output
      */
     public static String run(List<String> command, long secondsMax) throws IOException, InterruptedException {
+        return run(command, secondsMax, true);
+    }
+
+    /** The same for a program whose standard output is dropped. */
+    public static void runUnread(List<String> command, long secondsMax) throws IOException, InterruptedException {
+        run(command, secondsMax, false);
+    }
+
+    private static String run(List<String> command, long secondsMax, boolean read)
+            throws IOException, InterruptedException {
         Path output = Files.createTempFile("bench-tool", ".txt");
         try {
-            Process process = start(command, output);
+            Process process = read
+                    ? start(command, output)
+                    : new ProcessBuilder(command)
+                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                            .redirectError(output.toFile())
+                            .start();
             boolean ended = process.waitFor(secondsMax, TimeUnit.SECONDS);
             if (!ended) process.destroyForcibly().waitFor();
             String text = Files.readString(output);

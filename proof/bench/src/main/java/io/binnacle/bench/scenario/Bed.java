@@ -1,7 +1,6 @@
 package io.binnacle.bench.scenario;
 
 import io.binnacle.bench.load.ClosedLoop;
-import io.binnacle.bench.load.LoadResult;
 import io.binnacle.bench.load.Request;
 import io.binnacle.bench.process.MeasuredServer;
 import io.binnacle.prove.process.Directories;
@@ -35,16 +34,8 @@ public record Bed(
     interface Seeding {
         void fill(MeasuredServer server) throws IOException, InterruptedException;
 
-        /** Puts the given number of keys in ascending order, and fails unless every put succeeds. */
         static Seeding of(Request put, long keys) {
-            return server -> {
-                try (ClosedLoop load = ClosedLoop.ascending(server.clientPort(), 10, 100, put)) {
-                    LoadResult filled = load.run(server, keys);
-                    if (filled.failed() > 0) {
-                        throw new IOException(filled.failed() + " puts failed while filling, " + filled.firstFailure());
-                    }
-                }
-            };
+            return server -> ClosedLoop.sweep(server, put, keys);
         }
     }
 

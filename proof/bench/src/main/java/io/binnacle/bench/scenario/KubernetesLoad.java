@@ -8,12 +8,11 @@ import io.binnacle.bench.load.Method;
 import io.binnacle.bench.load.OpenWatch;
 import io.binnacle.bench.load.PacedLoop;
 import io.binnacle.bench.load.Request;
+import io.binnacle.bench.process.Certificates;
 import io.binnacle.bench.process.MeasuredServer;
 import io.binnacle.bench.process.ProcReading;
-import io.binnacle.prove.process.CertificateFolder;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -49,7 +48,7 @@ final class KubernetesLoad implements Scenario {
     @Override
     public Figures run(Bed bed) throws IOException, InterruptedException {
         Path certificates = bed.directory().resolve("certificates");
-        List<MeasuredServer> members = bed.cluster(3, tlsFlags(certificates), _ -> bed.command());
+        List<MeasuredServer> members = bed.cluster(3, Certificates.flags(certificates), _ -> bed.command());
         List<OpenWatch> watches = new ArrayList<>();
         try (var compactor = Executors.newSingleThreadExecutor()) {
             Cluster cluster = new Cluster(bed.scale(), members, certificates);
@@ -73,24 +72,6 @@ final class KubernetesLoad implements Scenario {
             watches.forEach(OpenWatch::close);
             members.forEach(MeasuredServer::close);
         }
-    }
-
-    static List<String> tlsFlags(Path directory) throws IOException {
-        CertificateFolder folder = new CertificateFolder(directory);
-        try {
-            folder.addAuthority("ca", "etcd-ca");
-            folder.add("member", "member", List.of("127.0.0.1"), CertificateFolder.BOTH, "ca");
-            folder.add("client", "kube-apiserver-etcd-client", List.of(), CertificateFolder.CLIENT, "ca");
-        } catch (GeneralSecurityException failed) {
-            throw new IOException("cannot make the certificates", failed);
-        }
-        List<String> flags = new ArrayList<>();
-        for (String prefix : List.of("", "peer-")) {
-            flags.addAll(folder.flags(prefix, "member"));
-            flags.add("--" + prefix + "trusted-ca-file=" + folder.file("ca.crt"));
-            flags.add("--" + prefix + "client-cert-auth");
-        }
-        return flags;
     }
 
     private record Cluster(Scale scale, List<MeasuredServer> members, Path certificates) {

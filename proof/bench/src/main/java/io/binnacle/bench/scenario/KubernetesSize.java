@@ -6,6 +6,7 @@ import io.binnacle.bench.load.LoadResult;
 import io.binnacle.bench.load.Method;
 import io.binnacle.bench.load.OpenWatch;
 import io.binnacle.bench.load.Request;
+import io.binnacle.bench.process.Certificates;
 import io.binnacle.bench.process.MeasuredServer;
 import io.binnacle.bench.process.MemoryWatch;
 import java.io.IOException;
@@ -42,7 +43,7 @@ record KubernetesSize(int nodes, int members) implements Scenario {
     public Figures run(Bed bed) throws IOException, InterruptedException {
         Path certificates = bed.directory().resolve("certificates");
         List<String> command = LargeStore.roomy(bed.command());
-        List<MeasuredServer> cluster = bed.cluster(members, KubernetesLoad.tlsFlags(certificates), _ -> command);
+        List<MeasuredServer> cluster = bed.cluster(members, Certificates.flags(certificates), _ -> command);
         List<MemoryWatch> memory =
                 cluster.stream().map(MeasuredServer::watchMemory).toList();
         List<OpenWatch> watches = new ArrayList<>();

@@ -1,6 +1,5 @@
 package io.binnacle.bench.scenario;
 
-import io.binnacle.bench.load.ClosedLoop;
 import io.binnacle.bench.load.EtcdBenchmark;
 import io.binnacle.bench.load.H2Load;
 import io.binnacle.bench.load.Method;
@@ -30,7 +29,6 @@ public final class Scenarios {
     }
 
     private static List<Scenario> throughput() {
-        Request random = Request.put("bench/random/", VALUE_BYTES);
         return List.of(
                 new Throughput(
                         "put",
@@ -39,13 +37,6 @@ public final class Scenarios {
                         500_000,
                         true,
                         (_, _) -> new H2Load(PUT, 10, 100)),
-                new Throughput(
-                        "put-random",
-                        "own generator, 10 × 100, puts of 256 bytes to random keys of a million",
-                        WARM_UP,
-                        500_000,
-                        true,
-                        (_, server) -> ClosedLoop.random(server.clientPort(), 10, 100, random, KEY_SPACE)),
                 new Throughput(
                         "get",
                         "h2load, 10 × 100, linearizable gets of one key of 256 bytes",
@@ -82,11 +73,8 @@ public final class Scenarios {
 
     private static List<Scenario> others() {
         return List.of(
-                new LoneStream(
-                        "put-lone", "h2load, 1 × 1, puts of 256 bytes to one key, server warm", PUT, 20_000, true),
                 new MillionKeys(),
                 new Lists(),
-                new Replays(),
                 new ClusterStart(),
                 new Disks(),
                 new KubernetesLoad(),

@@ -11,13 +11,13 @@ import java.io.IOException;
 import java.util.List;
 
 /** Values that a server reports about itself. */
-final class ServerState {
+public final class ServerState {
     private static final long SECONDS_MAX = 1_800;
 
     private ServerState() {}
 
     /** The store's revision, by a linearizable read. */
-    static long revision(MeasuredServer server) throws IOException, InterruptedException {
+    public static long revision(MeasuredServer server) throws IOException, InterruptedException {
         return RangeResponse.parseFrom(call(server, Request.probe()))
                 .getHeader()
                 .getRevision();
@@ -38,7 +38,7 @@ final class ServerState {
     }
 
     /** Returns the leader or a follower, as requested. */
-    static MeasuredServer member(List<MeasuredServer> cluster, boolean leader)
+    public static MeasuredServer member(List<MeasuredServer> cluster, boolean leader)
             throws IOException, InterruptedException {
         for (MeasuredServer member : cluster) {
             StatusResponse status = status(member);
@@ -49,7 +49,7 @@ final class ServerState {
     }
 
     /** Makes one call on a connection of its own. */
-    static byte[] call(MeasuredServer server, Request request) throws IOException, InterruptedException {
+    public static byte[] call(MeasuredServer server, Request request) throws IOException, InterruptedException {
         try (Connection connection = Connection.to(server.clientPort())) {
             return connection.await(request, SECONDS_MAX);
         }

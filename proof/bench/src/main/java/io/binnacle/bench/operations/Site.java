@@ -1,0 +1,150 @@
+package io.binnacle.bench.operations;
+
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.bench.load.ClosedLoop;
+import io.binnacle.bench.load.Connection;
+import io.binnacle.bench.load.Method;
+import io.binnacle.bench.load.Request;
+import io.binnacle.bench.process.Certificates;
+import io.binnacle.bench.process.MeasuredServer;
+import io.binnacle.bench.process.ProcReading;
+import io.binnacle.bench.scenario.ServerState;
+import io.binnacle.prove.process.Directories;
+import io.binnacle.prove.process.ProxyProcess;
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.StartFailure;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** A cluster of one set of programs, with a filled store and a proxy. Not thread-safe. */
+public final class Site implements AutoCloseable {
+
+    static final String SMALL = "/small/";
+    static final String LARGE = "/large/";
+
+    /** The mean of the steps of one turn. The CPU is that of the servers and the tools, without this client's. */
+    public record Cost(double nanos, double cpuNanos) {}
+
+    private final Programs programs;
+    private final Path directory;
+    private final List<MeasuredServer> members = new ArrayList<>();
+    private @Nullable ProxyProcess proxy;
+    private long createdRevision;
+    boolean requiresLogins;
+
+    /** The directory is this site's alone. */
+    public Site(Programs programs, Path directory) {
+        this.programs = programs;
+        this.directory = directory;
+    }
+
+    /** Starts the members, creates and updates each object, and warms the member up with gets. */
+    public void start(int size, Shape shape) throws IOException, InterruptedException {
+        Directories.delete(directory);
+        members.addAll(MeasuredServer.start(
+                _ -> List.of(programs.server().toString()),
+                IntStream.range(0, size).mapToObj(at -> file("member" + at)).toList(),
+                Certificates.flags(certificates())));
+        MeasuredServer first = members.getFirst();
+        ServerState.call(first, Request.put(SMALL, shape.smallBytes()));
+        ServerState.call(first, Request.put(LARGE, shape.largeBytes()));
+        Request put = Request.putObject(shape.prefix(), shape.objectBytes());
+        ClosedLoop.sweep(first, put, shape.keys());
+        createdRevision = ServerState.revision(first);
+        try (Client client = new Client(this, Route.GRPC)) {
+            update(client, put, shape);
+            ClosedLoop.sweep(client.member, Request.get(shape.prefix(), false), shape.keys());
+        }
+    }
+
+    /** In transactions, since etcd reads all later revisions again for each 1,000 that it replays. */
+    private static void update(Client client, Request put, Shape shape) throws IOException, InterruptedException {
+        TxnRequest.Builder txn = TxnRequest.newBuilder();
+        for (int key = 0; key < shape.keys(); key++) {
+            txn.addSuccessBuilder().setRequestPut(PutRequest.parseFrom(put.message(key)));
+            if (txn.getSuccessCount() < shape.txnOps() && key + 1 < shape.keys()) continue;
+            client.call(Method.TXN, txn);
+            txn.clear();
+        }
+    }
+
+    public Programs programs() {
+        return programs;
+    }
+
+    /** Prepares the operation, and repeats its step for at least so long. */
+    public Cost measure(Operation operation, long nanosMin) throws IOException, InterruptedException {
+        try (Client client = new Client(this, operation.route())) {
+            Operation.Step step = operation.preparation().prepare(client);
+            long cpuNanos = cpuNanos();
+            long began = System.nanoTime();
+            long steps = 0;
+            long nanos;
+            do {
+                step.run();
+                steps++;
+                nanos = System.nanoTime() - began;
+            } while (operation.repeats() && nanos < nanosMin);
+            return new Cost((double) nanos / steps, (double) (cpuNanos() - cpuNanos) / steps);
+        }
+    }
+
+    private long cpuNanos() throws IOException {
+        long nanos = ProcReading.sum(members).cpuNanos() + ProcReading.endedChildrenCpuNanos();
+        return proxy == null
+                ? nanos
+                : nanos + ProcReading.of(proxy.process().pid()).cpuNanos();
+    }
+
+    /** The member that clients call: a follower, if there is one. */
+    MeasuredServer entrance() throws IOException, InterruptedException {
+        return members.size() == 1 ? members.getFirst() : ServerState.member(members, false);
+    }
+
+    Connection connect(Route route, MeasuredServer member) throws IOException {
+        return switch (route) {
+            case GRPC, HTTP, TOOL -> Connection.to(member.clientPort());
+            case TLS, CLUSTER -> Connection.secure(member.securePort(), certificates());
+            case PROXY -> Connection.to(proxy(member).port());
+        };
+    }
+
+    private ProxyProcess proxy(MeasuredServer member) throws IOException {
+        if (proxy != null) return proxy;
+        ServerCommand command =
+                new ServerCommand(programs.name(), "", List.of(programs.server().toString()));
+        try {
+            proxy = ProxyProcess.start(command, ServerSetup.LOOPBACK + ":" + member.clientPort());
+            return proxy;
+        } catch (StartFailure failed) {
+            throw new IOException(failed);
+        }
+    }
+
+    /** The revision at which all objects exist, and none has been updated. */
+    long createdRevision() {
+        return createdRevision;
+    }
+
+    Path certificates() {
+        return file("tls");
+    }
+
+    Path file(String name) {
+        return directory.resolve(name);
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (proxy != null) proxy.process().kill();
+        members.forEach(MeasuredServer::kill);
+        members.forEach(MeasuredServer::close);
+        Directories.delete(directory);
+    }
+}
