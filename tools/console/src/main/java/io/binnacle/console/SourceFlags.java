@@ -75,6 +75,7 @@ final class SourceFlags {
         FlagValues flags = given.flags();
         FileTree file = flags.given("snapshot") ? tree(given) : null;
         boolean live = file == null || writes || namesCluster(flags);
+        boolean storeNamed = StoreFlags.PRIMARY.read(flags, given.console()).isConfigured();
         // Backups hold all keys, which a login of the user's own may not be allowed to read.
         Invocation call = live ? onHost(given, past && file == null && !isSet(given, "user")) : given;
         if (live && file != null && !isSet(call, "endpoints", "discovery-srv")) {
@@ -83,7 +84,7 @@ final class SourceFlags {
         Decoder decoder = decoder(flags);
         FailoverClient connection = live ? connection(call) : null;
         StoreSettings store = StoreFlags.PRIMARY.read(flags, call.console());
-        Archive archive = store.isConfigured() ? ArchiveFlags.openExisting(call) : null;
+        Archive archive = store.isConfigured() ? archive(call, storeNamed) : null;
         // Backups and snapshots hold all keys, so those beyond a prefix would seem to have been deleted.
         if ((archive != null || file != null) && prefix == null) prefix = Bytes.EMPTY;
         try {
@@ -97,6 +98,17 @@ final class SourceFlags {
             }
         } catch (IOException failure) {
             throw CommandFailure.of(1, Log.describe(failure) + ": check --snapstore-temp-directory");
+        }
+    }
+
+    /** Backups that nobody asked for must not keep a user from the cluster, as when only root may read their key. */
+    private static @Nullable Archive archive(Invocation call, boolean named) throws CommandFailure {
+        try {
+            return ArchiveFlags.openExisting(call);
+        } catch (CommandFailure unusable) {
+            if (named) throw unusable;
+            Log.of(call).warn("going on without the backup service's store: " + unusable.getMessage());
+            return null;
         }
     }
 

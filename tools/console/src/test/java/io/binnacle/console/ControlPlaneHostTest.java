@@ -82,6 +82,16 @@ final class ControlPlaneHostTest {
             String other = "--endpoints=" + url + "," + url;
             assertThat(Run.of("get", "/a", "--at=2", "--host-root", root, other).refusal())
                     .doesNotContain("--store-folder", "--password");
+
+            Path settings = root.resolve("etc/etcd/etcdbrctl.env");
+            String key = "--encryption-key-file=" + root.resolve("absent");
+            Files.writeString(settings, Files.readString(settings).replace("--keep-daily=3", key));
+            Run keyless = Run.of("get", "/a", "--at=4", "--host-root", root);
+            assertThat(keyless.ok()).contains("precious");
+            assertThat(keyless.err()).contains("without the backup service's store");
+            assertThat(Run.of("get", "/a", "--at=4", "--host-root", root, "--store-folder=" + store)
+                            .refusal())
+                    .contains("--encryption-key-file");
         }
     }
 
