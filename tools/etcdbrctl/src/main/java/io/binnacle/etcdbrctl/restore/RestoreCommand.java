@@ -254,10 +254,9 @@ public final class RestoreCommand {
         } else {
             summary.put("clusterId", clusterId);
         }
-        summary.put("planFlags", planFlags(restored))
-                .texts(
-                        "oldData",
-                        restored.quarantines().stream().map(Path::toString).toList());
+        if (!restored.late()) summary.put("planFlags", planFlags(restored));
+        summary.texts(
+                "oldData", restored.quarantines().stream().map(Path::toString).toList());
     }
 
     /** The flags that give another member the same data, even after the restored cluster has begun its backups. */

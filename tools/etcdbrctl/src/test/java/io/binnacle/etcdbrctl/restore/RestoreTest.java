@@ -257,6 +257,7 @@ final class RestoreTest {
                 Site.Run run = site.run(three + " --name " + name + " -d " + name + start);
                 assertThat(run.number("startRevision")).isEqualTo(start);
                 assertThat(run.json().has("otherMembers")).isEqualTo(!name.equals("c"));
+                assertThat(run.json().has("planFlags")).isEqualTo(!name.equals("c"));
                 ids.add(run.json().get("clusterId"));
             }
             assertThat(ids).hasSize(1);
