@@ -87,7 +87,9 @@ public final class FoundingCommand {
                     return Optional.of(unknown + ". Fix that, and delete this pod");
                 }
             }
-            if (!unknown.equals(told)) Log.of(call).warn("This pod waits, since " + unknown);
+            if (!unknown.equals(told)) {
+                Log.of(call).warn("This pod waits, since " + unknown + ". To give it new variables, delete it");
+            }
             told = unknown;
         }
     }
