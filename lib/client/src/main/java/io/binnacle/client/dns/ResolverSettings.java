@@ -1,5 +1,6 @@
 package io.binnacle.client.dns;
 
+import io.binnacle.base.url.IpLiterals;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.config.ResolvConfResolverConfigProvider;
@@ -54,11 +56,11 @@ public record ResolverSettings(
      * @param hostName supplies the search domain if the file specifies none
      */
     public static ResolverSettings of(List<String> lines, String hostName) {
+        String text = lines.stream().filter(ResolverSettings::isUsable).collect(Collectors.joining("\n"));
         var file = new ResolvConfResolverConfigProvider() {
             {
                 try {
-                    parseResolvConf(
-                            new ByteArrayInputStream(String.join("\n", lines).getBytes(StandardCharsets.ISO_8859_1)));
+                    parseResolvConf(new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1)));
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }
@@ -90,6 +92,13 @@ public record ResolverSettings(
                 number(options, "timeout:", 5, SECONDS_MAX) * 1_000,
                 number(options, "attempts:", 2, ATTEMPTS_MAX),
                 Stream.of("use-vc", "usevc", "tcp").anyMatch(options::contains));
+    }
+
+    /** Go skips a name server without an address. dnsjava would throw if the word is missing, and look a name up. */
+    private static boolean isUsable(String line) {
+        List<String> words = words(line);
+        return !words.getFirst().equals("nameserver")
+                || (words.size() > 1 && IpLiterals.parseOrNull(words.get(1).replaceFirst("%.*", "")) != null);
     }
 
     static List<String> words(String line) {

@@ -57,6 +57,13 @@ class ResolverSettingsTest {
     }
 
     @Test
+    void aServerWithoutAnAddressIsSkipped() {
+        assertThat(of("nameserver", "nameserver ", "nameserver localhost", "nameserver fe80::1%1", "nameserver 1.1.1.1")
+                        .servers())
+                .containsExactly(server("fe80::1%1"), server("1.1.1.1"));
+    }
+
+    @Test
     void optionsHaveBounds() {
         assertThat(of("options ndots:99 timeout:0 attempts:1 rotate use-vc edns0 strange"))
                 .isEqualTo(new ResolverSettings(of().servers(), List.of(), 15, 1_000, 1, true));
