@@ -31,7 +31,11 @@ final class TreeReader {
                     .build())
             .build();
 
+    /** By default Jackson reads "undefined" as null, a simple value as a number, and a negative bignum off by one. */
     private static final CBORFactory CBOR = CBORFactory.builder()
+            .enable(CBORParser.Feature.READ_UNDEFINED_AS_EMBEDDED_OBJECT)
+            .enable(CBORParser.Feature.READ_SIMPLE_VALUE_AS_EMBEDDED_OBJECT)
+            .enable(CBORParser.Feature.DECODE_USING_STANDARD_NEGATIVE_BIGINT_ENCODING)
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
             .build();
 
@@ -106,7 +110,7 @@ final class TreeReader {
 
     /** Kubernetes writes texts as byte strings, and marks those that are bytes. */
     private static String byteString(CBORParser cbor) throws IOException {
-        byte[] bytes = cbor.getBinaryValue();
+        if (!(cbor.getEmbeddedObject() instanceof byte[] bytes)) throw new IOException("no value of Kubernetes");
         return cbor.getCurrentTag() == TAG_BASE64
                 ? Base64.getEncoder().encodeToString(bytes)
                 : Bytes.of(bytes).toUtf8();

@@ -118,6 +118,13 @@ final class DecoderTest {
     }
 
     @Test
+    void cborOfOtherProgramsIsNotShownAsAnotherValue() {
+        assertThat(JsonPrinter.compact(decode(hex("d9d9f7 81 c3 4101")).tree())).isEqualTo("[-2]");
+        assertThat(decode(hex("d9d9f7 82 4161 f0")).note()).as("a simple value").contains("not the CBOR");
+        assertThat(decode(hex("d9d9f7 82 4161 f7")).note()).as("undefined").contains("not the CBOR");
+    }
+
+    @Test
     void otherValuesAreJsonTextOrHex() {
         assertThat(json("{\"z\":1.0,\"a\":[\"<\"]}").text(View.YAML))
                 .isEqualTo("{\n  \"z\": 1.0,\n  \"a\": [\n    \"<\"\n  ]\n}\n");
