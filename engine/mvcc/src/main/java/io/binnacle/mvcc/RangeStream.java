@@ -91,7 +91,7 @@ public final class RangeStream {
         if (refusal != null) return new Failed(refusal);
         if (first) {
             headerRevision = state.revision();
-            if (request.revision() == 0) readRevision = headerRevision;
+            if (request.revision() <= 0) readRevision = headerRevision;
             first = false;
         }
         RangeRead read =
@@ -175,6 +175,6 @@ public final class RangeStream {
     private long rest(ViewReads state, RangeRead read) {
         KeyRange all = KeyRange.of(request.key(), request.rangeEnd());
         KeyRange rest = new KeyRange(lastKey(read).append((byte) 0), all.to());
-        return RangeRead.count(state, rest, readRevision <= 0 ? state.revision() : readRevision);
+        return RangeRead.count(state, rest, readRevision);
     }
 }

@@ -381,6 +381,20 @@ class LongAnswerTest {
         assertThat(streamedByValue(ALL)).hasSize(KEYS).isSorted();
     }
 
+    @Test
+    void aStreamWithANegativeRevisionStaysAtThatOfItsFirstMessage() throws Exception {
+        long first = view.revision();
+        RangeStream stream =
+                new RangeStream(new Range(ALL, ALL, 0, -1, 0, 0, false, false, false, 0, 0, 0, 0), 1 << 20);
+        RangeResponse.Builder merged = RangeResponse.newBuilder();
+        for (boolean last = false; !last; put(KEYS - 1, (byte) 0)) {
+            RangeStream.Message message = (RangeStream.Message) stream.next(view);
+            merged.mergeFrom(message.body().toByteArray());
+            last = message.last();
+        }
+        assertThat(merged.getKvsList()).hasSize(KEYS).allMatch(pair -> pair.getModRevision() <= first);
+    }
+
     private List<String> streamedByValue(Bytes end) throws Exception {
         RangeStream stream = new RangeStream(new Range(ALL, end, 0, 0, 0, 4, false, false, false, 0, 0, 0, 0), 1 << 20);
         RangeResponse.Builder merged = RangeResponse.newBuilder();

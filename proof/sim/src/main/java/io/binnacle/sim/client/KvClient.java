@@ -57,8 +57,8 @@ final class KvClient extends Client {
 
     void read(Host host, Runnable then) {
         RangeRequest range = requests.draw(RangeRequest.newBuilder()).build();
-        // As in etcd, a stream's chunks show in its result with a negative revision, or a sort target and no order.
-        boolean whole = range.getRevision() >= 0 && (range.getSortTargetValue() == 0 || range.getSortOrderValue() > 0);
+        // As in etcd, a stream's chunks show in its result if it has a sort target and no order.
+        boolean whole = range.getSortTargetValue() == 0 || range.getSortOrderValue() > 0;
         if (random.nextInt(4) == 0 && whole) {
             send(host, Rpc.rangeStream(), range, then);
         } else {
