@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * unquoted, bytes in base64.
  */
 final class JsonForm {
+    private static final int BYTES_AT_ONCE = 3 << 12; // a whole number of base64 groups
+
     private final StringBuilder buffer = new StringBuilder(512);
     private final JsonWriter json = new JsonWriter(buffer);
     private final boolean idsInHex;
@@ -109,7 +111,10 @@ final class JsonForm {
         } else {
             out.print(json.toString());
             buffer.setLength(0);
-            out.write(Base64.getEncoder().encode(bytes.toByteArray()));
+            for (int at = 0; at < bytes.size(); at += BYTES_AT_ONCE) {
+                ByteString some = bytes.substring(at, Math.min(bytes.size(), at + BYTES_AT_ONCE));
+                out.write(Base64.getEncoder().encode(some.toByteArray()));
+            }
         }
         buffer.append('"');
     }
