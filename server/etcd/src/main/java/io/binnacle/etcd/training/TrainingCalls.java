@@ -56,7 +56,7 @@ final class TrainingCalls {
             together("KV/Range", count, number -> get(number).setSerializable(number % 4 == 0));
             together("KV/Txn", count, TrainingCalls::guardedUpdate);
             if (count > 1)
-                together("KV/Range", count, number -> get(0).setRangeEnd(END).setLimit(2 * count));
+                together("KV/Range", count, number -> get(0).setRangeEnd(END).setLimit(2L * count));
             sent += count;
         }
     }
