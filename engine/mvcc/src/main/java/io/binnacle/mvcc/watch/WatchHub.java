@@ -1,7 +1,7 @@
 package io.binnacle.mvcc.watch;
 
-import io.binnacle.base.Allowance;
 import io.binnacle.base.HeapShares;
+import io.binnacle.base.SharedBudget;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Waker;
@@ -17,7 +17,7 @@ public final class WatchHub {
     private final List<WatchShard> shards;
     private final WatchCatchUp catchUp;
     private final WatchCounts counts = new WatchCounts();
-    private final Allowance watcherBytes = new Allowance(HeapShares.PROCESS.watcherBytes());
+    private final SharedBudget watcherBytes = new SharedBudget(HeapShares.PROCESS.watcherBytes());
 
     /**
      * Creates a hub with one shard per loop.
@@ -90,7 +90,7 @@ public final class WatchHub {
     }
 
     /** The heap that watchers may take, a quarter of it. Further ones are refused. Thread-safe. */
-    public Allowance watcherBytes() {
+    public SharedBudget watcherBytes() {
         return watcherBytes;
     }
 

@@ -2,7 +2,7 @@ package io.binnacle.mvcc.watch;
 
 import io.binnacle.api.kv.ResponseHeader;
 import io.binnacle.api.kv.WatchRequest;
-import io.binnacle.base.Allowance;
+import io.binnacle.base.SharedBudget;
 import io.binnacle.io.Clock;
 import io.binnacle.mvcc.MvccView;
 import io.binnacle.mvcc.index.KeyRange;
@@ -41,7 +41,7 @@ public final class WatchShard {
     private final WatchSource source;
     private final WatchLimits limits;
     private final WatchCounts counts;
-    private final Allowance watcherBytes;
+    private final SharedBudget watcherBytes;
     private final Clock clock;
 
     private final Queue<PublishedBatch> queue;
@@ -90,7 +90,7 @@ public final class WatchShard {
             WatchLimits limits,
             WatchCatchUp catchUp,
             WatchCounts counts,
-            Allowance watcherBytes,
+            SharedBudget watcherBytes,
             Clock clock) {
         this.earlier = catchUp.earlier;
         this.loop = loop;

@@ -2,8 +2,8 @@ package io.binnacle.mvcc.watch;
 
 import io.binnacle.api.kv.WatchRequest;
 import io.binnacle.api.kv.WatchResponse;
-import io.binnacle.base.Allowance;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.SharedBudget;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.mvcc.watch.Watcher.State;
 import java.util.Collection;
@@ -42,7 +42,7 @@ public final class WatchStream {
     private final WatchSink sink;
     private final WatchGate gate;
     private final WatchLimits limits;
-    private final Allowance watcherBytes;
+    private final SharedBudget watcherBytes;
     private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
     private final Set<Watcher> lagging = new LinkedHashSet<>();
     /** Watchers that might not be eligible for a progress notification; all others are. */
@@ -56,7 +56,7 @@ public final class WatchStream {
     private boolean reportAskedAgain;
     private boolean closed;
 
-    WatchStream(WatchShard shard, WatchSink sink, WatchGate gate, WatchLimits limits, Allowance watcherBytes) {
+    WatchStream(WatchShard shard, WatchSink sink, WatchGate gate, WatchLimits limits, SharedBudget watcherBytes) {
         this.shard = shard;
         this.sink = sink;
         this.gate = gate;

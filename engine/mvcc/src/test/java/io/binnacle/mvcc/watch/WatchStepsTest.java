@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.kv.WatchRequest;
 import io.binnacle.api.mvccpb.Event;
-import io.binnacle.base.Allowance;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.SharedBudget;
 import io.binnacle.mvcc.NoLeases;
 import io.binnacle.mvcc.WriteTxn;
 import io.binnacle.mvcc.index.KeyRange;
@@ -311,7 +311,7 @@ class WatchStepsTest {
 
     @Test
     void watchersBeyondTheirMemoryAreRefusedUntilOthersEnd() {
-        Allowance memory = bed.hub.watcherBytes();
+        SharedBudget memory = bed.hub.watcherBytes();
         long others = memory.max() - 1000;
         memory.take(others);
         WatchStream stream = bed.open(client);

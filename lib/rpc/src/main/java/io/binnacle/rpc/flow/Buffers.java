@@ -1,7 +1,7 @@
 package io.binnacle.rpc.flow;
 
-import io.binnacle.base.Allowance;
 import io.binnacle.base.Check;
+import io.binnacle.base.SharedBudget;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -32,7 +32,7 @@ public final class Buffers {
     final Budget requests;
     final Budget responses;
     private final long bytesMax;
-    private final Allowance windows;
+    private final SharedBudget windows;
     private final AtomicLong unaskedBytes = new AtomicLong();
     private final Set<Account> accounts = ConcurrentHashMap.newKeySet();
 
@@ -40,7 +40,7 @@ public final class Buffers {
         this.bytesMax = bytesMax;
         this.requests = new Budget(bytesMax / 2);
         this.responses = new Budget(bytesMax / 2);
-        this.windows = new Allowance(bytesMax / 2);
+        this.windows = new SharedBudget(bytesMax / 2);
     }
 
     public long bytesMax() {
@@ -53,7 +53,7 @@ public final class Buffers {
     }
 
     /** The part of the overdraft that may be promised to clients, so that they can send without asking. */
-    public Allowance windows() {
+    public SharedBudget windows() {
         return windows;
     }
 

@@ -1,11 +1,11 @@
 package io.binnacle.rpc.netty;
 
-import io.binnacle.base.Allowance;
+import io.binnacle.base.SharedBudget;
 
 /**
  * Accounts for the heap that one connection's open streams take. The first few streams are not charged, so that a
  * client with many cannot shut out the others. Beyond that, the connection doubles its reservation from the shared
- * allowance as needed, so that most calls touch no shared state. Owned by the connection's loop.
+ * budget as needed, so that most calls touch no shared state. Owned by the connection's loop.
  */
 final class CallMemory {
 
@@ -14,11 +14,11 @@ final class CallMemory {
 
     private static final int FREE_BYTES = 8 * 1024;
 
-    private final Allowance shared;
+    private final SharedBudget shared;
     private long roomBytes = FREE_BYTES;
     private long usedBytes;
 
-    CallMemory(Allowance shared) {
+    CallMemory(SharedBudget shared) {
         this.shared = shared;
     }
 

@@ -1,6 +1,6 @@
 package io.binnacle.rpc.netty;
 
-import io.binnacle.base.Allowance;
+import io.binnacle.base.SharedBudget;
 import io.netty.handler.codec.http2.DefaultHttp2Connection;
 import io.netty.handler.codec.http2.DefaultHttp2ConnectionDecoder;
 import io.netty.handler.codec.http2.DefaultHttp2ConnectionEncoder;
@@ -28,7 +28,7 @@ record Http2Codec(
         CallLimits limits,
         CallMemory memory) {
 
-    static Http2Codec of(RpcConfig config, boolean secure, Allowance callBytes, ServerMemory memory) {
+    static Http2Codec of(RpcConfig config, boolean secure, SharedBudget callBytes, ServerMemory memory) {
         Http2Connection connection = new DefaultHttp2Connection(true);
         // The connection window is replenished on arrival, so that a call that is not being read cannot stall the
         // others.

@@ -2,7 +2,7 @@ package io.binnacle.rpc.netty;
 
 import static io.netty.handler.codec.http2.Http2CodecUtil.DEFAULT_WINDOW_SIZE;
 
-import io.binnacle.base.Allowance;
+import io.binnacle.base.SharedBudget;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.flow.Buffers;
 import io.binnacle.rpc.flow.RequestBuffer;
@@ -100,7 +100,7 @@ final class ReceiveWindows {
         if (neededBytes <= streamBytes()) return;
         int bytes = (int) Math.min(4 * Long.highestOneBit(neededBytes - 1), WIDE_BYTES_MAX);
         int more = bytes - wideBytes;
-        Allowance windows = account.buffers().windows();
+        SharedBudget windows = account.buffers().windows();
         if (more == 0 || !windows.tryTake((long) more + bytes)) return;
         windows.give(bytes);
         connection.context().channel().closeFuture().addListener(unused -> windows.give(more));

@@ -1,10 +1,10 @@
 package io.binnacle.rpc.netty;
 
-import io.binnacle.base.Allowance;
+import io.binnacle.base.SharedBudget;
 import java.util.List;
 
 /**
- * What the clients of a server may hold. Servers that share an allowance are limited together.
+ * What the clients of a server may hold. Servers that share a budget are limited together.
  *
  * @param connections open connections; further ones wait in the kernel, though listeners that accept at the same moment
  *     may each let one more in
@@ -14,18 +14,18 @@ import java.util.List;
  * @param peers whether the callers are other members, who have {@linkplain ServerMemory buffers of their own}
  */
 public record ServerLimits(
-        Allowance connections, boolean closesIdle, Allowance callBytes, List<String> probes, boolean peers) {
+        SharedBudget connections, boolean closesIdle, SharedBudget callBytes, List<String> probes, boolean peers) {
     /** Limits for clients. */
-    public ServerLimits(Allowance connections, boolean closesIdle, Allowance callBytes, List<String> probes) {
+    public ServerLimits(SharedBudget connections, boolean closesIdle, SharedBudget callBytes, List<String> probes) {
         this(connections, closesIdle, callBytes, probes, false);
     }
 
     /** Limits for clients, with no exception for probes. */
-    public ServerLimits(Allowance connections, boolean closesIdle, Allowance callBytes) {
+    public ServerLimits(SharedBudget connections, boolean closesIdle, SharedBudget callBytes) {
         this(connections, closesIdle, callBytes, List.of());
     }
 
     public static ServerLimits none() {
-        return new ServerLimits(new Allowance(Long.MAX_VALUE), false, new Allowance(Long.MAX_VALUE));
+        return new ServerLimits(new SharedBudget(Long.MAX_VALUE), false, new SharedBudget(Long.MAX_VALUE));
     }
 }

@@ -1,7 +1,7 @@
 package io.binnacle.rpc.netty;
 
-import io.binnacle.base.Allowance;
 import io.binnacle.base.HeapShares;
+import io.binnacle.base.SharedBudget;
 import io.binnacle.rpc.flow.Buffers;
 import io.netty.channel.Channel;
 import java.util.List;
@@ -34,8 +34,8 @@ public final class ServerMemory {
     }
 
     /** The budget of the clients' requests and responses, and how much they hold. */
-    public Allowance heap() {
-        return new Allowance(clients.bytesMax(), clients::usedBytes);
+    public SharedBudget heap() {
+        return new SharedBudget(clients.bytesMax(), clients::usedBytes);
     }
 
     /** Adds a listener for each connection that is closed for lack of memory. It runs on that connection's loop. */

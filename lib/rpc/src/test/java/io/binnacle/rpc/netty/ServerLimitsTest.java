@@ -3,8 +3,8 @@ package io.binnacle.rpc.netty;
 import static io.binnacle.rpc.netty.TestServer.ECHO;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.base.Allowance;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.SharedBudget;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.Metadata;
 import java.io.IOException;
@@ -39,8 +39,8 @@ class ServerLimitsTest {
     @AutoClose
     private final TestServer server = new TestServer();
 
-    private final Allowance connections = new Allowance(4);
-    private final Allowance callBytes = new Allowance(200_000);
+    private final SharedBudget connections = new SharedBudget(4);
+    private final SharedBudget callBytes = new SharedBudget(200_000);
 
     private int serve(boolean closesIdle, String... probes) {
         server.serve(server.builder()

@@ -1,6 +1,6 @@
 package io.binnacle.etcd.metrics;
 
-import io.binnacle.base.Allowance;
+import io.binnacle.base.SharedBudget;
 import io.binnacle.base.metrics.Series;
 import io.binnacle.etcd.net.HostShares;
 import io.binnacle.io.Clock;
@@ -30,13 +30,13 @@ public final class LimitSeries implements Series.Family {
 
     private final class Limit {
         final String name;
-        final Allowance allowance;
+        final SharedBudget budget;
         final AtomicLong reached = new AtomicLong();
         private final AtomicLong nextLineNanos = new AtomicLong(clock.nanoTime());
 
-        Limit(String name, Allowance allowance) {
+        Limit(String name, SharedBudget budget) {
             this.name = name;
-            this.allowance = allowance;
+            this.budget = budget;
         }
 
         void reach(String message, String toRaise) {
@@ -50,7 +50,7 @@ public final class LimitSeries implements Series.Family {
         LoggingEventBuilder warning(long times, String toRaise) {
             return LOG.atWarn()
                     .addKeyValue("limit", name)
-                    .addKeyValue("max", allowance.max())
+                    .addKeyValue("max", budget.max())
                     .addKeyValue("times-reached", times)
                     .addKeyValue("remedy", "find the client that holds too many, or raise " + toRaise);
         }
@@ -80,27 +80,27 @@ public final class LimitSeries implements Series.Family {
 
     /** Also follows the limits that only a member has. */
     public LimitSeries ofMember(
-            Allowance peerConnections, Allowance watcherBytes, Allowance indexBytes, Allowance tokenBytes) {
+            SharedBudget peerConnections, SharedBudget watcherBytes, SharedBudget indexBytes, SharedBudget tokenBytes) {
         add("index_bytes", indexBytes, "the key index has no room; refusing writes that need it", MORE_HEAP);
         add("peer_connections", peerConnections, "too many peer connections; closing idle ones", MORE_OF_BOTH);
         add("token_bytes", tokenBytes, "too many login tokens; dropping the longest unused", MORE_HEAP);
         add("watcher_bytes", watcherBytes, "too many watchers; refusing further ones", MORE_HEAP);
         LoggingEventBuilder line = LOG.atInfo();
-        for (Limit limit : limits) line = line.addKeyValue(limit.name, limit.allowance.max());
+        for (Limit limit : limits) line = line.addKeyValue(limit.name, limit.budget.max());
         line.log("limits on what clients may hold");
         return this;
     }
 
-    private void add(String name, Allowance allowance, String message, String toRaise) {
-        Limit limit = new Limit(name, allowance);
+    private void add(String name, SharedBudget budget, String message, String toRaise) {
+        Limit limit = new Limit(name, budget);
         limits.add(limit);
-        allowance.onReached(() -> limit.reach(message, toRaise));
+        budget.onReached(() -> limit.reach(message, toRaise));
     }
 
     @Override
     public void write(StringBuilder out) {
-        write(out, "binnacle_limit_max", "gauge", "How much clients may hold.", limit -> limit.allowance.max());
-        write(out, "binnacle_limit_used", "gauge", "How much clients hold.", limit -> limit.allowance.used());
+        write(out, "binnacle_limit_max", "gauge", "How much clients may hold.", limit -> limit.budget.max());
+        write(out, "binnacle_limit_used", "gauge", "How much clients hold.", limit -> limit.budget.used());
         write(
                 out,
                 "binnacle_limit_reached_total",

@@ -1,7 +1,7 @@
 package io.binnacle.etcd.net;
 
-import io.binnacle.base.Allowance;
 import io.binnacle.base.HeapShares;
+import io.binnacle.base.SharedBudget;
 import io.binnacle.base.metrics.Descriptors;
 import io.binnacle.rpc.netty.ServerLimits;
 import java.util.List;
@@ -46,11 +46,11 @@ public record HostShares(ServerLimits clients, ServerLimits peers, ServerLimits 
         int forwards = Math.clamp(peers / 8 / loops, 2, 512); // a leader has room for those of all its followers
         long own = Math.min(Math.clamp(spare / 16, 128, 4096) + (long) forwards * loops, spare / 2);
         long clients = Math.min(spare - own - peers - metrics, Math.max(byHeap - peers - metrics, byHeap / 2));
-        Allowance callBytes = new Allowance(heap.callBytes());
+        SharedBudget callBytes = new SharedBudget(heap.callBytes());
         return new HostShares(
-                new ServerLimits(new Allowance(clients), false, callBytes, PROBES),
-                new ServerLimits(new Allowance(peers), true, callBytes, List.of(), true),
-                new ServerLimits(new Allowance(metrics), true, callBytes),
+                new ServerLimits(new SharedBudget(clients), false, callBytes, PROBES),
+                new ServerLimits(new SharedBudget(peers), true, callBytes, List.of(), true),
+                new ServerLimits(new SharedBudget(metrics), true, callBytes),
                 forwards);
     }
 }

@@ -3,7 +3,7 @@ package io.binnacle.etcd.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import io.binnacle.base.Allowance;
+import io.binnacle.base.SharedBudget;
 import io.binnacle.etcd.net.HostShares;
 import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimTime;
@@ -18,10 +18,10 @@ class LimitSeriesTest {
 
     @Test
     void aLimitThatIsReachedIsCountedEachTimeAndLoggedOnceAMinute() {
-        Allowance peers = new Allowance(1);
-        Allowance watchers = new Allowance(10);
+        SharedBudget peers = new SharedBudget(1);
+        SharedBudget watchers = new SharedBudget(10);
         LimitSeries series = new LimitSeries(HostShares.ofProcess(1), ServerMemory.ofProcess(), new SimClock(time, 0))
-                .ofMember(peers, watchers, new Allowance(1), new Allowance(5));
+                .ofMember(peers, watchers, new SharedBudget(1), new SharedBudget(5));
         CapturedLog lines = new CapturedLog(LimitSeries.class.getName(), Level.INFO);
         try (lines) {
             for (int second = 0; second <= 61; second++) {

@@ -1,7 +1,7 @@
 package io.binnacle.member.wiring;
 
 import io.binnacle.api.status.StandbyStatus;
-import io.binnacle.base.Allowance;
+import io.binnacle.base.SharedBudget;
 import io.binnacle.io.Agent;
 import io.binnacle.io.AgentGroup;
 import io.binnacle.io.Offload;
@@ -353,7 +353,7 @@ public final class WiredMember {
     }
 
     /** The heap that the key index may take. */
-    public Allowance indexBytes() {
+    public SharedBudget indexBytes() {
         return services.indexBytes();
     }
 

@@ -46,7 +46,7 @@ final class PeerCheck {
     private static final int UNASKED_ELECTIONS_MAX = 15;
 
     /** How a peer's log relates to this member's. */
-    private enum Lineage {
+    private enum History {
         SHARED,
         /** This member was restored, and the peer has the data from before. */
         OLDER,
@@ -63,7 +63,7 @@ final class PeerCheck {
         boolean answers;
 
         PeerReport report = PeerReport.NONE;
-        Lineage lineage = Lineage.SHARED;
+        History history = History.SHARED;
         /** For how long it has sent messages without a long pause. */
         long heardForNanos;
 
@@ -93,7 +93,7 @@ final class PeerCheck {
     /** Whether a sender's messages may be taken: it was asked, and knows of no data loss here. If not, asks it. */
     boolean isVerified(long id) {
         Peer peer = peer(id);
-        if (peer == null || peer.lineage != Lineage.SHARED) return false;
+        if (peer == null || peer.history != History.SHARED) return false;
         if (peer.verified) return true;
         long now = member.clock().nanoTime();
         MemberSetup.Timing timing = member.setup().timing();
@@ -155,14 +155,14 @@ final class PeerCheck {
     /** Why some peer is ignored, and what to do; empty if none is. */
     String conflict() {
         return peers.entrySet().stream()
-                .filter(each -> each.getValue().answers && each.getValue().lineage != Lineage.SHARED)
-                .map(each -> conflict(each.getKey(), each.getValue().lineage))
+                .filter(each -> each.getValue().answers && each.getValue().history != History.SHARED)
+                .map(each -> conflict(each.getKey(), each.getValue().history))
                 .findFirst()
                 .orElse("");
     }
 
-    private String conflict(long id, Lineage lineage) {
-        return lineage == Lineage.OLDER
+    private String conflict(long id, History history) {
+        return history == History.OLDER
                 ? "this member was restored from a snapshot, and member " + Member.hex(id)
                         + " still has the data from before. Restore that member too. To keep the old data instead, stop"
                         + " this one and run '" + Remedy.command(new DataOwner.Known(member.id()), member.setup()) + "'"
@@ -174,7 +174,7 @@ final class PeerCheck {
     /** Whether a peer was restored or recovered, and this member was not. */
     boolean wasRestoredSince(long id) {
         Peer peer = peers.get(id);
-        return peer != null && peer.lineage == Lineage.NEWER;
+        return peer != null && peer.history == History.NEWER;
     }
 
     /** Where each peer may be reached, by id. */
@@ -228,12 +228,12 @@ final class PeerCheck {
                     "member " + Member.hex(id)
                             + " knows that it has already been bootstrapped, but its log holds nothing from that time");
         }
-        Lineage lineage = formerId.isPresent() ? Lineage.OLDER : lineage(id, peer, report);
-        boolean shared = lineage == Lineage.SHARED;
-        if (!shared && peer.lineage == Lineage.SHARED) {
-            LOG.atWarn().addKeyValue("reason", conflict(id, lineage)).log("ignoring a member that has another history");
+        History history = formerId.isPresent() ? History.OLDER : history(id, peer, report);
+        boolean shared = history == History.SHARED;
+        if (!shared && peer.history == History.SHARED) {
+            LOG.atWarn().addKeyValue("reason", conflict(id, history)).log("ignoring a member that has another history");
         }
-        peer.lineage = lineage;
+        peer.history = history;
         peer.report = shared ? report : PeerReport.NONE;
         boolean wasVerified = peer.verified;
         peer.verified = shared && compareProgress(id, peer);
@@ -248,21 +248,21 @@ final class PeerCheck {
      * index is beyond the restored log, the restored member has never heard of the other, or the conflict was found
      * before.
      */
-    private Lineage lineage(long id, Peer peer, PeerReport report) {
-        boolean knownConflict = peer.lineage != Lineage.SHARED;
+    private History history(long id, Peer peer, PeerReport report) {
+        boolean knownConflict = peer.history != History.SHARED;
         AppliedIndexes theirs = report.progress();
         AppliedIndexes ours = file.progress();
         boolean firstMeeting = !peer.verified && !report.log().equals(LogEnd.NONE);
         boolean unknownHere = firstMeeting && ours.of(id) == 0 && !file.isStale();
         boolean unknownThere = firstMeeting && theirs.of(member.id()) == 0 && !report.stale();
-        if (firstMeeting && hasRunElsewhere(id, report)) return Lineage.OLDER;
+        if (firstMeeting && hasRunElsewhere(id, report)) return History.OLDER;
         if (theirs.missesRestore(member.id(), file.restore())
                 && theirs.of(member.id()) > (knownConflict || unknownHere ? 0 : filter.lastIndex()))
-            return Lineage.OLDER;
+            return History.OLDER;
         boolean newer = ours.missesRestore(id, report.restore())
                 && ours.of(id)
                         > (knownConflict || unknownThere ? 0 : report.log().index());
-        return newer ? Lineage.NEWER : Lineage.SHARED;
+        return newer ? History.NEWER : History.SHARED;
     }
 
     /**

@@ -4,8 +4,8 @@ import io.binnacle.api.kv.DeleteRange;
 import io.binnacle.api.kv.Op;
 import io.binnacle.api.kv.Put;
 import io.binnacle.api.kv.Txn;
-import io.binnacle.base.Allowance;
 import io.binnacle.base.Code;
+import io.binnacle.base.SharedBudget;
 import io.binnacle.base.text.HumanBytes;
 import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.safety.autopilot.space.MemoryUse;
@@ -44,7 +44,7 @@ public final class IndexMemory {
 
     private final LocalMember member;
     private final SpaceGuard space;
-    private final Allowance bytes;
+    private final SharedBudget bytes;
 
     // Guarded by this.
     private long ceilingBytes;
@@ -54,11 +54,11 @@ public final class IndexMemory {
     public IndexMemory(LocalMember member, SpaceGuard space, long bytesMax) {
         this.member = member;
         this.space = space;
-        this.bytes = new Allowance(bytesMax, () -> MemoryUse.heldBytes(member.published()));
+        this.bytes = new SharedBudget(bytesMax, () -> MemoryUse.heldBytes(member.published()));
     }
 
     /** The state, and what is reserved for writes that are not yet applied. */
-    public Allowance bytes() {
+    public SharedBudget bytes() {
         return bytes;
     }
 
@@ -87,7 +87,7 @@ public final class IndexMemory {
     /**
      * Reserves the memory for a write's deletions and for the stored values that it copies, or rejects the call.
      *
-     * @return what to {@link Allowance#give} back when the write has ended; negative if it was rejected
+     * @return what to {@link SharedBudget#give} back when the write has ended; negative if it was rejected
      */
     public long reserve(Call call, Op write) {
         IndexView index = member.published().kv().index();

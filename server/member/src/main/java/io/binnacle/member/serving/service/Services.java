@@ -8,9 +8,9 @@ import io.binnacle.api.kv.ResponseHeader;
 import io.binnacle.api.kv.ResponseWriter;
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.api.wire.StrictWalk;
-import io.binnacle.base.Allowance;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.HeapShares;
+import io.binnacle.base.SharedBudget;
 import io.binnacle.member.replication.applyloop.Published;
 import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.safety.autopilot.space.SpaceGuard;
@@ -106,7 +106,7 @@ public final class Services {
     }
 
     /** The heap that the key index, the leases, the users and the alarms may take. */
-    public Allowance indexBytes() {
+    public SharedBudget indexBytes() {
         return memory.bytes();
     }
 

@@ -1,6 +1,6 @@
 package io.binnacle.member.state.commands;
 
-import io.binnacle.base.Allowance;
+import io.binnacle.base.SharedBudget;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -51,16 +51,16 @@ public final class SimpleTokens {
             new PriorityQueue<>((a, b) -> Long.signum(a.queuedNanos - b.queuedNanos));
 
     private final long ttlNanos;
-    private final Allowance bytes;
+    private final SharedBudget bytes;
 
     /** An unused token stays valid for {@code ttlNanos}, as long as all fit into {@code bytesMax}. */
     SimpleTokens(long ttlNanos, long bytesMax) {
         this.ttlNanos = ttlNanos;
-        this.bytes = new Allowance(bytesMax);
+        this.bytes = new SharedBudget(bytesMax);
     }
 
     /** The heap that the tokens may take. It is reached when a valid one is dropped. */
-    public Allowance bytes() {
+    public SharedBudget bytes() {
         return bytes;
     }
 

@@ -28,9 +28,9 @@ import io.binnacle.api.etcdserverpb.LeaseStatus;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
-import io.binnacle.base.Allowance;
 import io.binnacle.base.Check;
 import io.binnacle.base.Code;
+import io.binnacle.base.SharedBudget;
 import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.ports.SimMember;
 import io.binnacle.member.serving.admission.Identities;
@@ -195,7 +195,7 @@ class FullMemoryTest {
         call(
                 "Auth/Authenticate",
                 AuthenticateRequest.newBuilder().setName("root").setPassword("pw"));
-        Allowance tokens = member.published().auth().tokens().bytes();
+        SharedBudget tokens = member.published().auth().tokens().bytes();
         assertThat(tokens.used()).isPositive();
 
         long overNanos = member.clock().nanoTime() + 2 * SECOND;

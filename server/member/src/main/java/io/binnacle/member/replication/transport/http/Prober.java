@@ -34,8 +34,8 @@ final class Prober {
     /** etcd probes through two pools of connections, and logs each by its name. We have one pool. */
     private static final List<String> NAMES = List.of("ROUND_TRIPPER_RAFT_MESSAGE", "ROUND_TRIPPER_SNAPSHOT");
 
-    private static final long HEALTHY_LOOK_NANOS = TimeUnit.SECONDS.toNanos(30);
-    private static final long UNHEALTHY_LOOK_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long HEALTHY_POLL_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long UNHEALTHY_POLL_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long DRIFT_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final double SMOOTHING = 0.125; // weight of the newest round trip
 
@@ -56,7 +56,7 @@ final class Prober {
 
     void start() {
         var unused = loop.schedule(this::probe, PROBE_NANOS);
-        lookLater(UNHEALTHY_LOOK_NANOS);
+        pollLater(UNHEALTHY_POLL_NANOS);
     }
 
     void stop() {
@@ -119,14 +119,14 @@ final class Prober {
         if (healthy) smoothedNanos += (roundTripNanos - smoothedNanos) * (smoothedNanos == 0 ? 1 : SMOOTHING);
     }
 
-    private void lookLater(long nanos) {
+    private void pollLater(long nanos) {
         var unused = loop.schedule(this::poll, nanos);
     }
 
     private void poll() {
         if (stopped) return;
         NAMES.forEach(this::report);
-        lookLater(healthy ? HEALTHY_LOOK_NANOS : UNHEALTHY_LOOK_NANOS);
+        pollLater(healthy ? HEALTHY_POLL_NANOS : UNHEALTHY_POLL_NANOS);
     }
 
     private void report(String name) {

@@ -31,7 +31,7 @@ final class SnapshotPost implements PostAnswer.Outcome {
     /** The longest delay that later chunks may make up for by bursting. */
     private static final long BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final PeerLink link;
     private final Loop loop;
@@ -77,7 +77,7 @@ final class SnapshotPost implements PostAnswer.Outcome {
         opened.onWritable(this::pump);
         opened.write(SnapshotEnvelope.of(message));
         pump();
-        lookLater();
+        pollLater();
     }
 
     private LoggingEventBuilder withTransfer(LoggingEventBuilder line) {
@@ -165,7 +165,7 @@ final class SnapshotPost implements PostAnswer.Outcome {
         }
     }
 
-    private void lookLater() {
+    private void pollLater() {
         var unused = loop.schedule(
                 () -> {
                     if (over) return;
@@ -175,10 +175,10 @@ final class SnapshotPost implements PostAnswer.Outcome {
                     if (loop.nanoTime() - progressNanos > patience) {
                         breakOff("i/o timeout");
                     } else {
-                        lookLater();
+                        pollLater();
                     }
                 },
-                LOOK_NANOS);
+                POLL_NANOS);
     }
 
     private void breakOff(String why) {

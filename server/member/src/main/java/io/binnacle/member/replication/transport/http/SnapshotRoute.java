@@ -48,7 +48,7 @@ final class SnapshotRoute implements HttpHandler {
         Transfer transfer = new Transfer(exchange);
         exchange.onClosed(transfer::left);
         exchange.read(transfer);
-        transfer.lookLater();
+        transfer.pollLater();
     }
 
     private StandbyGate gate() {
@@ -197,7 +197,7 @@ final class SnapshotRoute implements HttpHandler {
             return Math.max(limits.silenceNanos(), Math.min(heardNanos - begunNanos, limits.snapshotStallNanos()));
         }
 
-        private void lookLater() {
+        private void pollLater() {
             var unused = exchange.loop().schedule(this::poll, POLL_NANOS);
         }
 
@@ -213,7 +213,7 @@ final class SnapshotRoute implements HttpHandler {
                 left();
                 exchange.abort();
             } else {
-                lookLater();
+                pollLater();
             }
         }
 

@@ -56,7 +56,7 @@ final class StreamReader {
         attempt = next;
         String path = "/raft/stream/" + kind.path() + "/" + link.self().hexId();
         next.call = link.open(next.target, "GET", path, link.self().streamHeaders(link.id()), 0, next);
-        next.lookLater();
+        next.pollLater();
     }
 
     private void dialLater() {
@@ -191,7 +191,7 @@ final class StreamReader {
             dialLater();
         }
 
-        private void lookLater() {
+        private void pollLater() {
             var unused = loop.schedule(this::poll, POLL_NANOS);
         }
 
@@ -202,7 +202,7 @@ final class StreamReader {
             if (loop.nanoTime() - heardNanos > patience) {
                 failed("read tcp: i/o timeout");
             } else {
-                lookLater();
+                pollLater();
             }
         }
     }

@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
  * How much of a resource its users may hold together, such as connections or bytes. Thread-safe. Listeners run on the
  * thread that takes or gives, and must not block.
  */
-public final class Allowance {
+public final class SharedBudget {
 
     private final long max;
     private final LongSupplier heldElsewhere;
@@ -17,15 +17,15 @@ public final class Allowance {
     private final List<Runnable> reached = new CopyOnWriteArrayList<>();
     private final List<Runnable> freed = new CopyOnWriteArrayList<>();
 
-    /** An unused allowance of this positive size. */
-    public Allowance(long max) {
+    /** An unused budget of this positive size. */
+    public SharedBudget(long max) {
         this(max, () -> 0);
     }
 
-    /** An allowance of which a part is held by someone who neither takes nor gives, and so tells no listener. */
-    public Allowance(long max, LongSupplier heldElsewhere) {
+    /** A budget of which a part is held by someone who neither takes nor gives, and so tells no listener. */
+    public SharedBudget(long max, LongSupplier heldElsewhere) {
         this.heldElsewhere = heldElsewhere;
-        Check.that(max > 0, "an allowance must be positive");
+        Check.that(max > 0, "a budget must be positive");
         this.max = max;
     }
 
