@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
@@ -20,6 +21,8 @@ import org.xbill.DNS.SimpleResolver;
  * answered, and etcd's errors do. Blocking.
  */
 record NameServers(ResolverSettings settings) {
+    /** Shared by the process, as in Go, since each reverse lookup has its own resolver. */
+    private static final AtomicInteger TURN = new AtomicInteger();
 
     /**
      * The result of looking up one name.
@@ -33,9 +36,10 @@ record NameServers(ResolverSettings settings) {
     /** Asks for the records of one type of a valid name with a trailing dot. Sends no query after {@code endNanos}. */
     Outcome ask(String name, int type, long endNanos) {
         List<InetSocketAddress> servers = settings.servers();
+        int first = settings.rotate() ? Math.floorMod(TURN.getAndIncrement(), servers.size()) : 0;
         String trouble = ": i/o timeout";
         for (int at = 0; at < settings.attempts() * servers.size() && System.nanoTime() - endNanos < 0; at++) {
-            InetSocketAddress server = servers.get(at % servers.size());
+            InetSocketAddress server = servers.get((first + at) % servers.size());
             String host = IpLiterals.format(server.getAddress());
             String said = " on " + (host.contains(":") ? "[" + host + "]" : host) + ":" + server.getPort() + ": ";
             try {

@@ -24,6 +24,7 @@ import org.xbill.DNS.config.ResolvConfResolverConfigProvider;
  * @param dotsMin a name with at least this many dots is first tried as is
  * @param timeoutMillis the timeout for one response
  * @param attempts the number of passes over the server list
+ * @param rotate whether each name starts with the next server
  * @param streamOnly whether to use TCP only
  */
 public record ResolverSettings(
@@ -32,6 +33,7 @@ public record ResolverSettings(
         int dotsMin,
         int timeoutMillis,
         int attempts,
+        boolean rotate,
         boolean streamOnly) {
     private static final int PORT = 53;
     private static final int SERVERS_MAX = 3;
@@ -91,6 +93,7 @@ public record ResolverSettings(
                 file.ndots(),
                 number(options, "timeout:", 5, SECONDS_MAX) * 1_000,
                 number(options, "attempts:", 2, ATTEMPTS_MAX),
+                options.contains("rotate"),
                 Stream.of("use-vc", "usevc", "tcp").anyMatch(options::contains));
     }
 

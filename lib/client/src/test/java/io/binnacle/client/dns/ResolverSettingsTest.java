@@ -30,6 +30,7 @@ class ResolverSettingsTest {
                         5,
                         5_000,
                         2,
+                        false,
                         false));
     }
 
@@ -37,7 +38,13 @@ class ResolverSettingsTest {
     void withoutTheFileThisMachineIsAskedAndTheHostsOwnDomainSearched() {
         assertThat(ResolverSettings.of(List.of(), "host.example.test"))
                 .isEqualTo(new ResolverSettings(
-                        List.of(server("127.0.0.1"), server("::1")), List.of("example.test."), 1, 5_000, 2, false));
+                        List.of(server("127.0.0.1"), server("::1")),
+                        List.of("example.test."),
+                        1,
+                        5_000,
+                        2,
+                        false,
+                        false));
     }
 
     @Test
@@ -66,9 +73,9 @@ class ResolverSettingsTest {
     @Test
     void optionsHaveBounds() {
         assertThat(of("options ndots:99 timeout:0 attempts:1 rotate use-vc edns0 strange"))
-                .isEqualTo(new ResolverSettings(of().servers(), List.of(), 15, 1_000, 1, true));
+                .isEqualTo(new ResolverSettings(of().servers(), List.of(), 15, 1_000, 1, true, true));
         assertThat(of("options timeout:9999 attempts:9999 ndots:0"))
-                .isEqualTo(new ResolverSettings(of().servers(), List.of(), 0, 30_000, 5, false));
+                .isEqualTo(new ResolverSettings(of().servers(), List.of(), 0, 30_000, 5, false, false));
     }
 
     @Test

@@ -14,7 +14,8 @@ class ReverseResolverTest {
             "# 10.0.0.1 commented", "10.0.0.1\tn1 n1.peers.test # note", "10.0.0.11 other", "", " 10.0.0.1 n1.test.");
 
     private static Found<String> lookUp(FakeNameServer server, String sources, String address) {
-        ResolverSettings settings = new ResolverSettings(List.of(server.address()), List.of(), 1, 10_000, 1, false);
+        ResolverSettings settings =
+                new ResolverSettings(List.of(server.address()), List.of(), 1, 10_000, 1, false, false);
         return new ReverseResolver(HOSTS, List.of(sources), settings).lookUp(IpLiterals.parse(address));
     }
 

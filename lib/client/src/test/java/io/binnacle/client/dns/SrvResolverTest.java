@@ -26,7 +26,7 @@ class SrvResolverTest {
 
     private static SrvResolver resolver(int dotsMin, int timeoutMillis, int attempts, List<InetSocketAddress> servers) {
         return new SrvResolver(
-                new ResolverSettings(servers, KUBERNETES, dotsMin, timeoutMillis, attempts, false),
+                new ResolverSettings(servers, KUBERNETES, dotsMin, timeoutMillis, attempts, false, false),
                 new SplittableRandom(1));
     }
 
@@ -107,6 +107,20 @@ class SrvResolverTest {
             SrvResolver resolver =
                     resolver(5, SHORT_MILLIS, 1, List.of(silent.address(), mad.address(), good.address()));
             assertThat(resolver.lookUp("etcd-client", "etcd.")).containsExactly(RECORD);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void serversTakeTurnsOnlyWithRotate(boolean rotate) throws Exception {
+        try (FakeNameServer one = new FakeNameServer(asked -> List.of(asked.records(RECORD)));
+                FakeNameServer two = new FakeNameServer(asked -> List.of(asked.records(RECORD)))) {
+            var settings = new ResolverSettings(
+                    List.of(one.address(), two.address()), List.of(), 1, LONG_MILLIS, 1, rotate, false);
+            for (int lookup = 0; lookup < 4; lookup++)
+                new SrvResolver(settings, new SplittableRandom(1)).lookUp("etcd-client", "etcd.");
+            assertThat(one.asked()).hasSize(rotate ? 2 : 4);
+            assertThat(two.asked()).hasSize(rotate ? 2 : 0);
         }
     }
 
