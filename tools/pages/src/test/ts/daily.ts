@@ -65,7 +65,10 @@ export const DAILY: Claims = {
     assert.equal((await member.range("app:", "app;")).size, 0);
 
     await link(await ui.open("/keys"), "Import").click();
-    await page.getByLabel("File").setInputFiles({ name: "app.json", mimeType: "application/json", buffer });
+    const file = { name: "app.json", mimeType: "application/json", buffer };
+    await page.getByLabel("File").setInputFiles({ ...file, buffer: Buffer.from(buffer.toString(), "utf16le") });
+    await shows(page.locator("main"), "The file is not UTF-8 text. If it is UTF-16, save it as UTF-8.");
+    await page.getByLabel("File").setInputFiles(file);
     await write();
     assert.deepEqual(await member.range("app:", "app;"), before);
   },
