@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Objects;
 
 /**
  * An immutable slice of heap memory, used for keys, values and encoded messages.
@@ -33,9 +34,7 @@ public final class Bytes implements Comparable<Bytes> {
 
     /** Takes ownership of a range of the array; the caller must not modify that range afterwards. */
     public static Bytes of(byte[] array, int offset, int length) {
-        if ((offset | length | (array.length - offset - length)) < 0) {
-            throw new IndexOutOfBoundsException("slice " + offset + "+" + length + " of " + array.length + " bytes");
-        }
+        Objects.checkFromIndexSize(offset, length, array.length);
         return length == 0 ? EMPTY : new Bytes(array, offset, length);
     }
 
@@ -59,15 +58,12 @@ public final class Bytes implements Comparable<Bytes> {
     }
 
     public byte at(int index) {
-        if (index < 0 || index >= length) throw new IndexOutOfBoundsException(index + " of " + length);
-        return array[offset + index];
+        return array[offset + Objects.checkIndex(index, length)];
     }
 
     /** Reads the big-endian long at the given index. */
     public long longAt(int index) {
-        if (index < 0 || index > length - Long.BYTES) {
-            throw new IndexOutOfBoundsException("8 bytes at index " + index + " out of bounds for length " + length);
-        }
+        Objects.checkFromIndexSize(index, Long.BYTES, length);
         byte[] from = array;
         int at = offset + index;
         int high = from[at] << 24 | (from[at + 1] & 0xff) << 16 | (from[at + 2] & 0xff) << 8 | (from[at + 3] & 0xff);
@@ -87,9 +83,7 @@ public final class Bytes implements Comparable<Bytes> {
 
     /** The slice [from, to) of this one, sharing its memory. */
     public Bytes slice(int from, int to) {
-        if (from < 0 || to < from || to > length) {
-            throw new IndexOutOfBoundsException(from + ".." + to + " of " + length);
-        }
+        Objects.checkFromToIndex(from, to, length);
         return from == 0 && to == length ? this : of(array, offset + from, to - from);
     }
 

@@ -7,24 +7,20 @@ import java.util.zip.CRC32C;
  * stored value: {@code update(update(0, a), b)} is the checksum of {@code a} followed by {@code b}.
  *
  * <p>The JDK's intrinsic does the work. To resume, it is first fed four bytes that set its register to the stored
- * value. Each one-byte step is invertible, so those bytes are found by walking the lookup table backwards.
+ * value. Each step of the register is invertible, so those bytes are found by running it backwards.
  */
 public final class Crc32c {
 
     private static final int POLYNOMIAL = 0x82F63B78;
-    /**
-     * The lookup table and its inverse, which maps an entry's top byte to its index in order to undo a one-byte step.
-     */
-    private static final int[] TABLE = new int[256];
-
-    private static final int[] INDEX_BY_TOP_BYTE = new int[256];
+    /** What undoing eight steps does to the register, by its top byte. */
+    private static final int[] UNDO = new int[256];
 
     static {
-        for (int index = 0; index < 256; index++) {
-            int register = index;
-            for (int bit = 0; bit < 8; bit++) register = step(register);
-            TABLE[index] = register;
-            INDEX_BY_TOP_BYTE[register >>> 24] = index;
+        for (int top = 0; top < 256; top++) {
+            int register = top << 24;
+            for (int bit = 0; bit < 8; bit++)
+                register = register < 0 ? (register ^ POLYNOMIAL) << 1 | 1 : register << 1;
+            UNDO[top] = register;
         }
     }
 
@@ -42,10 +38,6 @@ public final class Crc32c {
         return update(crc, bytes.array(), bytes.offset(), bytes.length());
     }
 
-    private static int step(int register) {
-        return (register & 1) != 0 ? (register >>> 1) ^ POLYNOMIAL : register >>> 1;
-    }
-
     /** Returns a JDK checksum instance that resumes from {@code crc}. */
     public static CRC32C resumed(int crc) {
         CRC32C summer = new CRC32C();
@@ -54,22 +46,9 @@ public final class Crc32c {
     }
 
     private static void seed(CRC32C summer, int crc) {
-        int target = ~crc; // the register holds the bitwise complement
-        // Backward pass: find the four table indexes that lead to the target from any initial register value.
-        int register = target;
-        int[] indexes = new int[4];
-        for (int step = 3; step >= 0; step--) {
-            int index = INDEX_BY_TOP_BYTE[register >>> 24];
-            indexes[step] = index;
-            register = (register ^ TABLE[index]) << 8;
-        }
-        // Forward pass: find the bytes that select those indexes from a fresh register.
-        byte[] prefix = new byte[4];
-        register = 0xFFFFFFFF;
-        for (int step = 0; step < 4; step++) {
-            prefix[step] = (byte) (indexes[step] ^ register);
-            register = (register >>> 8) ^ TABLE[indexes[step]];
-        }
-        summer.update(prefix, 0, 4);
+        int register = ~crc; // the register holds the bitwise complement
+        for (int undone = 0; undone < 4; undone++) register = register << 8 ^ UNDO[register >>> 24];
+        int seed = ~register; // what turns a fresh register, all ones, into that
+        summer.update(new byte[] {(byte) seed, (byte) (seed >> 8), (byte) (seed >> 16), (byte) (seed >> 24)}, 0, 4);
     }
 }

@@ -1,12 +1,17 @@
 package io.binnacle.jsonapi;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Parses integers as Go's protojson does: {@code 5}, {@code 5.0} and {@code 50e-1} are equal. Pure functions. */
 final class JsonNumber {
 
     private static final int DIGITS_MAX = 20; // digits in the largest 64-bit number
+
+    private static final Pattern DELIMITED =
+            Pattern.compile("-?(?:0|[1-9]\\d*+)(?:\\.\\d++)?+(?:[eE][+-]?\\d++)?+(?![-+.\\w])");
 
     private JsonNumber() {}
 
@@ -15,34 +20,8 @@ final class JsonNumber {
      * none.
      */
     static @Nullable String within(String text) {
-        if (!text.strip().equals(text)) return null;
-        int at = text.startsWith("-") ? 1 : 0;
-        int first = at;
-        at = digits(text, at);
-        if (at == first || (text.charAt(first) == '0' && at > first + 1)) return null;
-        if (at < text.length() && text.charAt(at) == '.') {
-            int fraction = at + 1;
-            at = digits(text, fraction);
-            if (at == fraction) return null;
-        }
-        if (at < text.length() && (text.charAt(at) == 'e' || text.charAt(at) == 'E')) {
-            int exponent = at + 1;
-            if (exponent < text.length() && (text.charAt(exponent) == '+' || text.charAt(exponent) == '-')) exponent++;
-            at = digits(text, exponent);
-            if (at == exponent) return null;
-        }
-        return at < text.length() && !isDelimiter(text.charAt(at)) ? null : text.substring(0, at);
-    }
-
-    private static int digits(String text, int from) {
-        int at = from;
-        while (at < text.length() && text.charAt(at) >= '0' && text.charAt(at) <= '9') at++;
-        return at;
-    }
-
-    private static boolean isDelimiter(char c) {
-        boolean letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-        return !letter && (c < '0' || c > '9') && "-+._".indexOf(c) < 0;
+        Matcher number = DELIMITED.matcher(text);
+        return text.strip().equals(text) && number.lookingAt() ? number.group() : null;
     }
 
     /**

@@ -9,9 +9,9 @@ import io.binnacle.base.json.BadJson;
 import io.binnacle.base.json.JsonText;
 import io.binnacle.base.json.JsonValues;
 import io.binnacle.jsonapi.RequestShape.Field;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.util.ArrayDeque;
 import java.util.Base64;
+import java.util.Deque;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +24,7 @@ final class JsonRequest {
 
     private final JsonText text;
     private final ProtoWriter out = new ProtoWriter(256);
-    private Frame[] frames = new Frame[8];
-    private int depth;
+    private final Deque<Frame> frames = new ArrayDeque<>();
 
     /** A message being parsed. */
     private static final class Frame {
@@ -62,14 +61,15 @@ final class JsonRequest {
 
     private void message(RequestShape type) throws BadJson {
         open(type, 0);
-        while (depth > 0) {
-            Frame frame = frames[depth - 1];
+        while (!frames.isEmpty()) {
+            Frame frame = frames.getLast();
             int next = text.peek();
             if (frame.list != null) {
                 element(frame, frame.list, next);
             } else if (next == '}') {
                 text.take();
-                if (--depth > 0) out.endLong(frame.opened);
+                frames.removeLast();
+                if (!frames.isEmpty()) out.endLong(frame.opened);
             } else {
                 field(frame);
             }
@@ -79,8 +79,7 @@ final class JsonRequest {
     private void open(RequestShape type, long opened) throws BadJson {
         if (text.peek() != '{') throw unexpected();
         text.take();
-        if (depth == frames.length) frames = Arrays.copyOf(frames, 2 * depth);
-        frames[depth++] = new Frame(type, opened);
+        frames.addLast(new Frame(type, opened));
     }
 
     private BadJson unexpected() throws BadJson {
@@ -205,12 +204,9 @@ final class JsonRequest {
         boolean forUrls = given.indexOf('-') >= 0 || given.indexOf('_') >= 0;
         String digits = given.indexOf('\n') >= 0 || given.indexOf('\r') >= 0 ? given.replaceAll("[\r\n]", "") : given;
         if (padded ? digits.length() % 4 != 0 : digits.indexOf('=') >= 0) return false;
-        for (int at = 0; at < digits.length(); at++) {
-            if (digits.charAt(at) >= 0x80) return false;
-        }
         try {
             Base64.Decoder decoder = forUrls ? Base64.getUrlDecoder() : Base64.getDecoder();
-            return bytes(field, Bytes.of(decoder.decode(digits.getBytes(StandardCharsets.ISO_8859_1))));
+            return bytes(field, Bytes.of(decoder.decode(digits)));
         } catch (IllegalArgumentException noBase64) {
             return false; // the caller reports this to the client
         }

@@ -6,6 +6,7 @@ import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,7 @@ record RequestHeaders(
 
     private static final String PREFIX = "grpc-metadata-";
     private static final String BINARY = "-bin";
+    private static final Pattern KEY = Pattern.compile("[a-z0-9._-]+");
 
     static RequestHeaders of(Metadata fields) {
         long timeoutNanos = Long.MAX_VALUE;
@@ -37,7 +39,7 @@ record RequestHeaders(
             if (name.equals("authorization")) metadata.add(name, value);
             if (!name.startsWith(PREFIX)) continue;
             String key = name.substring(PREFIX.length());
-            if (!isKey(key)) continue;
+            if (!KEY.matcher(key).matches()) continue;
             if (name.endsWith(BINARY)) {
                 int wrong = Base64Check.firstWrong(value);
                 if (wrong >= 0) {
@@ -77,13 +79,6 @@ record RequestHeaders(
         } catch (NumberFormatException noNumber) {
             return null; // as documented
         }
-    }
-
-    private static boolean isKey(String key) {
-        return !key.isEmpty()
-                && key.chars()
-                        .allMatch(c ->
-                                (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || c == '_' || c == '.');
     }
 
     private static boolean isPrintable(String value) {

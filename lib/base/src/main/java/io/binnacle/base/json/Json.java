@@ -12,8 +12,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A JSON tree for the small documents that members store and exchange. On a missing value or one of another kind,
  * accessors return absent, empty, false or null. Immutable.
+ *
+ * @param text a string's contents, or the source text of a number or literal
+ * @param fields in document order
  */
-public final class Json {
+public record Json(Kind kind, String text, List<Json> elements, Map<String, Json> fields) {
 
     /** The type of a value. */
     public enum Kind {
@@ -32,18 +35,6 @@ public final class Json {
     private static final int DEPTH_MAX = 64;
 
     private static final Json ABSENT = new Json(Kind.ABSENT, "", List.of(), Map.of());
-
-    private final Kind kind;
-    private final String text;
-    private final List<Json> elements;
-    private final Map<String, Json> fields;
-
-    private Json(Kind kind, String text, List<Json> elements, Map<String, Json> fields) {
-        this.kind = kind;
-        this.text = text;
-        this.elements = elements;
-        this.fields = fields;
-    }
 
     /**
      * Parses one document.
@@ -106,26 +97,8 @@ public final class Json {
         return new Json(Kind.ARRAY, "", List.copyOf(elements), Map.of());
     }
 
-    public Kind kind() {
-        return kind;
-    }
-
     public Json get(String name) {
         return fields.getOrDefault(name, ABSENT);
-    }
-
-    /** The fields, in document order. */
-    public Map<String, Json> fields() {
-        return fields;
-    }
-
-    public List<Json> elements() {
-        return elements;
-    }
-
-    /** A string's contents, or the source text of a number or literal. */
-    public String text() {
-        return text;
     }
 
     /** The text of each element. */

@@ -1,6 +1,6 @@
 package io.binnacle.base.text;
 
-import java.nio.charset.StandardCharsets;
+import io.binnacle.base.Bytes;
 import java.util.HexFormat;
 import java.util.Locale;
 
@@ -19,21 +19,11 @@ public final class GoQuote {
      */
     public static String quote(byte[] bytes) {
         StringBuilder out = new StringBuilder(bytes.length + 2).append('"');
-        int at = 0;
-        while (at < bytes.length) {
-            byte first = bytes[at];
-            if (first >= ' ' && first <= '~' && first != '"' && first != '\\') { // the common case
-                out.append((char) first);
-                at++;
-                continue;
-            }
-            int length = RawText.runeBytes(bytes, at);
-            if (length == 0) {
-                out.append(String.format(Locale.ROOT, "\\x%02x", bytes[at++] & 0xff));
-                continue;
-            }
-            appendRune(out, new String(bytes, at, length, StandardCharsets.UTF_8).codePointAt(0));
-            at += length;
+        String text = RawText.of(Bytes.of(bytes));
+        for (int at = 0; at < text.length(); ) {
+            int rune = text.codePointAt(at);
+            appendRune(out, rune);
+            at += Character.charCount(rune);
         }
         return out.append('"').toString();
     }
@@ -62,8 +52,8 @@ public final class GoQuote {
             default -> {
                 if (printable(rune)) {
                     out.appendCodePoint(rune);
-                } else if (rune < 0x80) {
-                    out.append(String.format(Locale.ROOT, "\\x%02x", rune));
+                } else if (rune < 0x80 || RawText.isEscape(rune)) {
+                    out.append("\\x").append(HexFormat.of().toHexDigits((byte) rune));
                 } else {
                     out.append(String.format(Locale.ROOT, rune < 0x10000 ? "\\u%04x" : "\\U%08x", rune));
                 }

@@ -2,6 +2,9 @@ package io.binnacle.base.text;
 
 import io.binnacle.base.Bytes;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -23,18 +26,11 @@ public final class RawText {
 
     /** Decodes the bytes losslessly. */
     public static String of(byte[] bytes) {
-        StringBuilder text = new StringBuilder(bytes.length);
-        int at = 0;
-        while (at < bytes.length) {
-            int length = runeBytes(bytes, at);
-            if (length == 0) {
-                text.append((char) (ESCAPE + (bytes[at++] & 0xff)));
-            } else {
-                text.append(new String(bytes, at, length, StandardCharsets.UTF_8));
-                at += length;
-            }
-        }
-        return text.toString();
+        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        CharBuffer text = CharBuffer.allocate(bytes.length);
+        while (decoder.decode(in, text, true).isError()) text.put((char) (ESCAPE + (in.get() & 0xff)));
+        return text.flip().toString();
     }
 
     /** Encodes the string back to its bytes. */
@@ -68,28 +64,8 @@ public final class RawText {
         return shown.toString();
     }
 
-    private static boolean isEscape(int rune) {
+    /** Whether a character stands for an invalid byte, which is its low eight bits. */
+    static boolean isEscape(int rune) {
         return rune >= ESCAPE && rune < ESCAPE + 0x100;
-    }
-
-    /**
-     * The byte length of the UTF-8 character at this offset, or 0 if it is invalid. Overlong forms and surrogates are
-     * invalid.
-     */
-    static int runeBytes(byte[] bytes, int at) {
-        int first = bytes[at] & 0xff;
-        if (first < 0x80) return 1;
-        int length = first >= 0xc2 && first < 0xe0
-                ? 2
-                : first >= 0xe0 && first < 0xf0 ? 3 : first >= 0xf0 && first < 0xf5 ? 4 : 0;
-        if (length == 0 || at + length > bytes.length) return 0;
-        int second = bytes[at + 1] & 0xff;
-        int low = first == 0xe0 ? 0xa0 : first == 0xf0 ? 0x90 : 0x80;
-        int high = first == 0xed ? 0x9f : first == 0xf4 ? 0x8f : 0xbf;
-        if (second < low || second > high) return 0;
-        for (int i = 2; i < length; i++) {
-            if ((bytes[at + i] & 0xc0) != 0x80) return 0;
-        }
-        return length;
     }
 }

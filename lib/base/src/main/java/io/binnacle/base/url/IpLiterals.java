@@ -49,29 +49,13 @@ public final class IpLiterals {
 
     /** An address in its shortest form, as Go writes it (RFC 5952). */
     public static String format(InetAddress address) {
-        byte[] bytes = address.getAddress();
-        if (bytes.length == 4) return address.getHostAddress();
-        int from = -1;
-        int longest = 1; // a single zero group is not compressed
-        for (int at = 0; at < 8; at++) {
-            int end = at;
-            while (end < 8 && bytes[2 * end] == 0 && bytes[2 * end + 1] == 0) end++;
-            if (end - at > longest) {
-                from = at;
-                longest = end - at;
-            }
-            at = Math.max(at, end - 1);
+        String full = address.getHostAddress().replaceFirst("%.*", "");
+        for (int zeros = 8; zeros > 1; zeros--) { // the first of the longest runs; a single zero group stays
+            int at = (":" + full + ":").indexOf(":0".repeat(zeros) + ":");
+            if (at < 0) continue;
+            return full.substring(0, Math.max(0, at - 1)) + "::"
+                    + full.substring(Math.min(full.length(), at + 2 * zeros));
         }
-        StringBuilder text = new StringBuilder();
-        for (int at = 0; at < 8; at++) {
-            if (at == from) {
-                text.append("::");
-                at += longest - 1;
-            } else {
-                if (at > 0 && text.charAt(text.length() - 1) != ':') text.append(':');
-                text.append(Integer.toHexString((bytes[2 * at] & 0xff) << 8 | (bytes[2 * at + 1] & 0xff)));
-            }
-        }
-        return text.toString();
+        return full;
     }
 }
