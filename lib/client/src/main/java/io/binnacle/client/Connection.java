@@ -290,11 +290,11 @@ final class Connection implements AutoCloseable {
 
     /** Sends a window update for a call. */
     void allow(Call call, int bytes) {
-        try {
-            writer.numberFrame(FrameWriter.WINDOW_UPDATE, call.id(), bytes);
-        } catch (IOException e) {
-            link.close();
-        }
+        write(
+                FrameWriter.WINDOW_UPDATE,
+                0,
+                call.id(),
+                ByteBuffer.allocate(4).putInt(bytes).array());
     }
 
     private void write(int type, int flags, int stream, byte[] payload) {
@@ -333,10 +333,7 @@ final class Connection implements AutoCloseable {
         switch (reader.type()) {
             case FrameWriter.DATA -> data();
             case FrameWriter.HEADERS -> headers();
-            case FrameWriter.RST_STREAM -> {
-                int reset = reader.numberAt(0);
-                end(reader.stream(), Status.ofReset(reset));
-            }
+            case FrameWriter.RST_STREAM -> end(reader.stream(), Status.ofReset(reader.numberAt(0)));
             case FrameWriter.SETTINGS -> {
                 if (!reader.has(FrameWriter.ACK)) settings();
             }

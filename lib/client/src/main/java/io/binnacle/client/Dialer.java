@@ -55,7 +55,7 @@ final class Dialer {
             throw new IllegalArgumentException((endpoint.socketFile() ? "dial unix: " : "dial tcp: ") + flaw);
         }
         Socket socket = endpoint.socketFile()
-                ? UnixSocket.open(Path.of(endpoint.target()))
+                ? new UnixSocket(Path.of(endpoint.target()))
                 : Tunnel.dial(endpoint, settings, STEP_MILLIS_MAX);
         SSLContext tls = settings.tls();
         boolean secured = false;

@@ -1,17 +1,18 @@
 package io.binnacle.client;
 
+import io.binnacle.tls.CertificateMaker;
 import io.binnacle.tls.Trust;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManagerFactory;
@@ -59,18 +60,11 @@ public record TrainingTls(SSLContext context, Path authority, Path certificate, 
         try (InputStream in = Files.newInputStream(file)) {
             store.load(in, PASSWORD.toCharArray());
         }
-        Path authority = pem(
-                folder.resolve("authority.pem"),
-                "CERTIFICATE",
-                store.getCertificate(AUTHORITY).getEncoded());
-        Path certificate = pem(
-                folder.resolve("certificate.pem"),
-                "CERTIFICATE",
-                store.getCertificate(ALIAS).getEncoded());
-        Path key = pem(
-                folder.resolve("key.pem"),
-                "PRIVATE KEY",
-                store.getKey(ALIAS, PASSWORD.toCharArray()).getEncoded());
+        CertificateMaker.Made own = pair(store, ALIAS);
+        Path authority = Files.writeString(
+                folder.resolve("authority.pem"), pair(store, AUTHORITY).certificatePem());
+        Path certificate = Files.writeString(folder.resolve("certificate.pem"), own.certificatePem());
+        Path key = Files.writeString(folder.resolve("key.pem"), own.keyPem());
         return new TrainingTls(context(store), authority, certificate, key);
     }
 
@@ -102,12 +96,9 @@ public record TrainingTls(SSLContext context, Path authority, Path certificate, 
         if (process.waitFor() != 0) throw new IOException("keytool failed to generate a key");
     }
 
-    private static Path pem(Path file, String kind, byte[] content) throws IOException {
-        String text = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
-        return Files.writeString(
-                file,
-                "-----BEGIN " + kind + "-----\n" + text + "\n-----END " + kind + "-----\n",
-                StandardCharsets.US_ASCII);
+    private static CertificateMaker.Made pair(KeyStore store, String alias) throws GeneralSecurityException {
+        return new CertificateMaker.Made((X509Certificate) store.getCertificate(alias), (PrivateKey)
+                store.getKey(alias, PASSWORD.toCharArray()));
     }
 
     private static SSLContext context(KeyStore store) throws IOException, GeneralSecurityException {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
-import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
@@ -17,20 +16,8 @@ import java.nio.file.Path;
 final class UnixSocket extends Socket {
     private final SocketChannel channel;
 
-    private UnixSocket(SocketChannel channel) {
-        this.channel = channel;
-    }
-
-    static UnixSocket open(Path path) throws IOException {
-        SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
-        boolean connected = false;
-        try {
-            channel.connect(UnixDomainSocketAddress.of(path));
-            connected = true;
-            return new UnixSocket(channel);
-        } finally {
-            if (!connected) channel.close();
-        }
+    UnixSocket(Path path) throws IOException {
+        channel = SocketChannel.open(UnixDomainSocketAddress.of(path));
     }
 
     @Override

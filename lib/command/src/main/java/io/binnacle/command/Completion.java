@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Provides the shell completion scripts and serves their queries through the hidden {@code __complete} command. */
-public final class Completion {
+public record Completion(Command root, ProgramStyle style) {
     /** The shells that have a completion script. */
     public static final List<String> SHELLS = List.of("bash", "zsh", "fish", "powershell");
 
@@ -25,14 +25,6 @@ public final class Completion {
             this.number = number;
             this.shown = shown;
         }
-    }
-
-    private final Command root;
-    private final ProgramStyle style;
-
-    Completion(Command root, ProgramStyle style) {
-        this.root = root;
-        this.style = style;
     }
 
     public static String script(String shell, String program) {

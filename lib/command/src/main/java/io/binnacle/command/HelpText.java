@@ -6,14 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Formats help and usage text in cobra's layout. */
-final class HelpText {
+record HelpText(ProgramStyle style) {
     private static final int NAME_WIDTH_MIN = 11;
-
-    private final ProgramStyle style;
-
-    HelpText(ProgramStyle style) {
-        this.style = style;
-    }
 
     /** The output of {@code --help}. */
     String help(Command command) {

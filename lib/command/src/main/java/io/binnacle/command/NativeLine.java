@@ -26,15 +26,14 @@ public final class NativeLine {
         } catch (IOException e) {
             return List.of(decoded); // not Linux: nothing better is available
         }
-        List<String> words = split(line, decoded.length);
-        return words.size() < decoded.length ? List.of(decoded) : words;
+        List<String> words = split(line);
+        return words.size() < decoded.length
+                ? List.of(decoded)
+                : words.subList(words.size() - decoded.length, words.size());
     }
 
-    /**
-     * Splits a process's command line or environment into its NUL-terminated strings and returns at most the last
-     * {@code count}.
-     */
-    private static List<String> split(byte[] line, int count) {
+    /** Splits a process's command line into its NUL-terminated strings. */
+    private static List<String> split(byte[] line) {
         List<String> words = new ArrayList<>();
         int from = 0;
         for (int at = 0; at < line.length; at++) {
@@ -43,7 +42,7 @@ public final class NativeLine {
                 from = at + 1;
             }
         }
-        return words.subList(Math.max(0, words.size() - count), words.size());
+        return words;
     }
 
     /** Uses a loop because the first use of streams adds about 20 ms to a tool's startup. */

@@ -3,20 +3,9 @@ package io.binnacle.io;
 import java.util.List;
 
 /** Runs several agents as one. Each cycle of the group runs every agent once, in the given order. */
-public final class AgentGroup implements Agent {
-
-    private final String name;
-    private final List<Agent> agents;
-
-    /** Composes the agents under a name for threads and logs. */
-    public AgentGroup(String name, List<? extends Agent> agents) {
-        this.name = name;
-        this.agents = List.copyOf(agents);
-    }
-
-    @Override
-    public String name() {
-        return name;
+public record AgentGroup(String name, List<? extends Agent> agents) implements Agent {
+    public AgentGroup {
+        agents = List.copyOf(agents);
     }
 
     @Override

@@ -46,7 +46,8 @@ public final class SystemDisk implements Disk {
         this(pageAccess, true, false);
     }
 
-    private SystemDisk(PageAccess pageAccess, boolean syncs, boolean portable) {
+    /** A {@code portable} disk makes no native call even where it could. */
+    SystemDisk(PageAccess pageAccess, boolean syncs, boolean portable) {
         this.pageAccess = pageAccess;
         this.syncs = syncs;
         this.portable = portable;
@@ -55,11 +56,6 @@ public final class SystemDisk implements Disk {
     /** A disk that never syncs, so supposedly durable data is lost on power failure. */
     public static SystemDisk unsynced() {
         return new SystemDisk(PageAccess.DEFAULT, false, false);
-    }
-
-    /** A disk that makes no native call even where it could. */
-    public static SystemDisk portable() {
-        return new SystemDisk(PageAccess.DEFAULT, true, true);
     }
 
     private boolean isNative() {

@@ -85,21 +85,19 @@ final class SystemFile implements DiskFile {
 
     @Override
     public void datasync() throws IOException {
-        if (!syncs) return;
-        try {
-            handle.channel().force(false);
-        } catch (IOException failed) {
-            throw SystemDisk.named("fdatasync", path, failed);
-        }
+        force(false);
     }
 
     @Override
     public void sync() throws IOException {
-        if (!syncs) return;
+        force(true);
+    }
+
+    private void force(boolean metadata) throws IOException {
         try {
-            handle.channel().force(true);
+            if (syncs) handle.channel().force(metadata);
         } catch (IOException failed) {
-            throw SystemDisk.named("fsync", path, failed);
+            throw SystemDisk.named(metadata ? "fsync" : "fdatasync", path, failed);
         }
     }
 

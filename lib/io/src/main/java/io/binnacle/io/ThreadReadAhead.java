@@ -5,22 +5,13 @@ import java.util.concurrent.BlockingQueue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a bounded number of items ahead on a separate thread. Thread-safe; each call gets its own thread. */
-public final class ThreadReadAhead implements ReadAhead {
-
-    private final String name;
-    private final int itemsMax;
-
-    /**
-     * Creates an instance.
-     *
-     * @param name the name of the reader threads
-     * @param itemsMax the maximum number of queued items
-     */
-    public ThreadReadAhead(String name, int itemsMax) {
-        this.name = name;
-        this.itemsMax = itemsMax;
-    }
+/**
+ * Reads a bounded number of items ahead on a separate thread. Thread-safe; each call gets its own thread.
+ *
+ * @param name the name of the reader threads
+ * @param itemsMax the maximum number of queued items
+ */
+public record ThreadReadAhead(String name, int itemsMax) implements ReadAhead {
 
     @Override
     public <T> void run(Reading<T> reading, Consumer<T> into) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class PortableDiskTest {
 
-    private final Disk disk = SystemDisk.portable();
+    private final Disk disk = new SystemDisk(PageAccess.DEFAULT, true, /* portable= */ true);
 
     @TempDir
     private Path directory = Path.of("/");

@@ -33,7 +33,7 @@ class SystemDiskTest {
 
     SystemDiskTest(Kind kind) {
         this.kind = kind;
-        this.disk = kind == Kind.NATIVE ? new SystemDisk() : SystemDisk.portable();
+        this.disk = new SystemDisk(PageAccess.DEFAULT, true, /* portable= */ kind != Kind.NATIVE);
     }
 
     @BeforeEach

@@ -12,17 +12,9 @@ import org.jspecify.annotations.Nullable;
  * The program that made a change, according to {@code metadata.managedFields}. A program chooses that name itself, so
  * it is no proof, and no user.
  *
- * @param operation {@code Apply} or {@code Update}
- * @param subresource such as {@code status}, or empty
- * @param time when, in whole seconds; null if the object does not say
  * @param inferred whether the manager is a guess, because no single entry recorded this change
  */
-public record Author(
-        String manager,
-        String operation,
-        String subresource,
-        @Nullable Instant time,
-        boolean inferred) {
+public record Author(String manager, boolean inferred) {
     /** An object with more entries is ignored. Real ones have few, since Kubernetes merges updaters beyond ten. */
     private static final int ENTRIES_MAX = 64;
 
@@ -70,12 +62,7 @@ public record Author(
                 .max(Comparator.comparing(
                         each -> Objects.requireNonNullElse(each.get("time").time(), Instant.MIN)))
                 .orElseThrow();
-        return new Author(
-                entry.get("manager").text(),
-                entry.get("operation").text(),
-                entry.get("subresource").text(),
-                entry.get("time").time(),
-                inferred);
+        return new Author(entry.get("manager").text(), inferred);
     }
 
     /** Whether a set of fields has one that differs. A list counts as one field. */

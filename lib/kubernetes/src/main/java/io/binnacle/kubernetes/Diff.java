@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param truncated whether the values or their differences were too long to show in full
  */
-public record Diff(List<Hunk> hunks, int added, int removed, boolean truncated) {
+public record Diff(List<Hunk> hunks, boolean truncated) {
     static final int SHOWN_LINES_MAX = 10_000;
     static final int COMPARED_LINES_MAX = 200_000;
     private static final int CONTEXT = 3;
@@ -52,7 +52,7 @@ public record Diff(List<Hunk> hunks, int added, int removed, boolean truncated) 
             afterLine += lines.size() - count(lines, '-');
             at += lines.size();
         }
-        return new Diff(List.copyOf(hunks), count(script, '+'), count(script, '-'), cut || shown == SHOWN_LINES_MAX);
+        return new Diff(List.copyOf(hunks), cut || shown == SHOWN_LINES_MAX);
     }
 
     /** As {@code diff -u} prints it, without the names of files. */

@@ -31,7 +31,6 @@ final class DiffTest {
              17
              18
             """);
-        assertThat(List.of(diff.added(), diff.removed())).containsExactly(1, 2);
         assertThat(Diff.of("", "a\n").unified()).isEqualTo("@@ -0,0 +1,1 @@\n+a\n");
     }
 
@@ -52,7 +51,7 @@ final class DiffTest {
     void textsWithNothingInCommonAreReplacedAndCut() {
         Diff diff = Diff.of(numbers(50_000, "a"), numbers(50_000, "b"));
         assertThat(diff.truncated()).isTrue();
-        assertThat(diff.added()).isEqualTo(50_000);
+        assertThat(diff.hunks().getFirst().lines()).allMatch(line -> line.sign() == '-');
         assertThat(diff.hunks().getFirst().lines()).hasSize(Diff.SHOWN_LINES_MAX);
         String many = "\n".repeat(Diff.COMPARED_LINES_MAX);
         assertThat(Diff.of(many + "a", many + "b").unified()).isEqualTo("(too long to compare in full)\n");

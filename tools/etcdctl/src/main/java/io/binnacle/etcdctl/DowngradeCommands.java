@@ -6,22 +6,11 @@ import io.binnacle.api.etcdserverpb.DowngradeResponse;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Invocation;
+import java.util.Locale;
 
 /** {@code downgrade}. */
 final class DowngradeCommands {
     private DowngradeCommands() {}
-
-    static void validate(Invocation call) throws CommandFailure {
-        run(call, DowngradeAction.VALIDATE, target(call));
-    }
-
-    static void enable(Invocation call) throws CommandFailure {
-        run(call, DowngradeAction.ENABLE, target(call));
-    }
-
-    static void cancel(Invocation call) throws CommandFailure {
-        run(call, DowngradeAction.CANCEL, "");
-    }
 
     private static String target(Invocation call) throws CommandFailure {
         if (call.arguments().isEmpty()) throw Exits.badArguments("TARGET_VERSION not provided");
@@ -30,7 +19,10 @@ final class DowngradeCommands {
         return call.arguments().getFirst();
     }
 
-    private static void run(Invocation call, DowngradeAction action, String version) throws CommandFailure {
+    /** Each subcommand is named after its action. */
+    static void run(Invocation call) throws CommandFailure {
+        DowngradeAction action = DowngradeAction.valueOf(call.command().name().toUpperCase(Locale.ROOT));
+        String version = action == DowngradeAction.CANCEL ? "" : target(call);
         try (Session session = Session.open(call)) {
             DowngradeRequest request = DowngradeRequest.newBuilder()
                     .setAction(action)

@@ -7,8 +7,8 @@ import io.binnacle.api.etcdserverpb.AlarmResponse;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
-import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.api.etcdserverpb.MemberListRequest;
+import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
@@ -72,13 +72,11 @@ final class EndpointCommands {
         try (Session session = Session.open(call)) {
             MemberListRequest request =
                     MemberListRequest.newBuilder().setLinearizable(true).build();
-            List<String> all = new ArrayList<>();
-            for (Member member : session.client()
-                    .unary(Rpc.memberList(), request, call.flags().nanos("command-timeout"))
-                    .getMembersList()) {
-                all.addAll(member.getClientURLsList());
-            }
-            return all;
+            MemberListResponse list = session.client()
+                    .unary(Rpc.memberList(), request, call.flags().nanos("command-timeout"));
+            return list.getMembersList().stream()
+                    .flatMap(member -> member.getClientURLsList().stream())
+                    .toList();
         } catch (RpcFailure e) {
             throw Exits.error("failed to fetch endpoints from etcd cluster member list: " + e.text());
         }

@@ -52,12 +52,8 @@ final class LeaderWatch {
             follow(leader.getKey(), revision + 1);
             return;
         }
-        WatchResponse first = firstPut(revision + 1);
-        if (first != null) {
-            KeyValue leader = first.getEvents(0).getKv();
-            tell(first.getHeader(), leader);
-            follow(leader.getKey(), leader.getModRevision() + 1);
-        }
+        KeyValue first = awaitLeader(revision + 1);
+        if (first != null) follow(first.getKey(), first.getModRevision() + 1);
     }
 
     private void tell(ResponseHeader header, KeyValue leader) throws CommandFailure {
@@ -65,8 +61,8 @@ final class LeaderWatch {
         lastReported = leader;
     }
 
-    /** The first put under the election name; null if the watch is compacted. */
-    private @Nullable WatchResponse firstPut(long revision) throws RpcFailure, CommandFailure, InterruptedException {
+    /** Reports and returns the first put under the election name; null if the watch is compacted. */
+    private @Nullable KeyValue awaitLeader(long revision) throws RpcFailure, CommandFailure, InterruptedException {
         WatchCreateRequest request = WatchCreateRequest.newBuilder()
                 .setKey(prefix)
                 .setRangeEnd(KeyRanges.prefixEnd(prefix))
@@ -76,9 +72,9 @@ final class LeaderWatch {
             for (WatchResponse reply = watcher.next(); reply != null; reply = watcher.next()) {
                 if (reply.getCompactRevision() != 0) return null;
                 for (Event event : reply.getEventsList()) {
-                    if (event.getType() == Event.EventType.PUT) {
-                        return reply.toBuilder().clearEvents().addEvents(event).build();
-                    }
+                    if (event.getType() != Event.EventType.PUT) continue;
+                    tell(reply.getHeader(), event.getKv());
+                    return event.getKv();
                 }
             }
         }

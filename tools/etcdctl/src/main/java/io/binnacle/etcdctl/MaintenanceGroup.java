@@ -115,10 +115,10 @@ final class MaintenanceGroup {
                         new Command(
                                         "validate <TARGET_VERSION>",
                                         "Validate downgrade capability before starting downgrade")
-                                .runs(DowngradeCommands::validate),
+                                .runs(DowngradeCommands::run),
                         new Command("enable <TARGET_VERSION>", "Start a downgrade action to cluster")
-                                .runs(DowngradeCommands::enable),
+                                .runs(DowngradeCommands::run),
                         new Command("cancel", "Cancel the ongoing downgrade action to cluster")
-                                .runs(DowngradeCommands::cancel));
+                                .runs(DowngradeCommands::run));
     }
 }

@@ -25,13 +25,9 @@ final class UserCommands {
     static void add(Invocation call) throws CommandFailure {
         String name = name(call, "user add command requires user name as its argument");
         FlagValues flags = call.flags();
-        AuthUserAddRequest.Builder request = AuthUserAddRequest.newBuilder();
-        String password = "";
-        if (flags.bool("no-password")) {
-            request.setOptions(UserAddOptions.newBuilder().setNoPassword(true));
-        } else if (!flags.string("new-user-password").isEmpty()) {
-            password = flags.string("new-user-password");
-        } else {
+        boolean passwordless = flags.bool("no-password");
+        String password = passwordless ? "" : flags.string("new-user-password");
+        if (!passwordless && password.isEmpty()) {
             int colon = name.indexOf(':');
             if (colon >= 0) {
                 password = name.substring(colon + 1);
@@ -41,9 +37,11 @@ final class UserCommands {
                 password = password(call, name);
             }
         }
-        if (!request.hasOptions()) request.setOptions(UserAddOptions.getDefaultInstance());
-        Session.change(
-                call, Rpc.userAdd(), request.setName(name).setPassword(password).build(), "User " + name + " created");
+        var request = AuthUserAddRequest.newBuilder()
+                .setName(name)
+                .setPassword(password)
+                .setOptions(UserAddOptions.newBuilder().setNoPassword(passwordless));
+        Session.change(call, Rpc.userAdd(), request.build(), "User " + name + " created");
     }
 
     private static String password(Invocation call, String name) throws CommandFailure {

@@ -11,23 +11,13 @@ import java.util.List;
 import java.util.Map;
 
 /** Prints watch responses and runs the child command for each event. */
-final class WatchPrinter {
+record WatchPrinter(Invocation call, Printer printer, List<String> child) {
     private static final String COMPACTED = "etcdserver: mvcc: required revision has been compacted";
 
     private static final WatchResponse REFUSED = WatchResponse.newBuilder()
             .setHeader(ResponseHeader.getDefaultInstance())
             .setCanceled(true)
             .build();
-
-    private final Invocation call;
-    private final Printer printer;
-    private final List<String> child;
-
-    WatchPrinter(Invocation call, Printer printer, List<String> child) {
-        this.call = call;
-        this.printer = printer;
-        this.child = List.copyOf(child);
-    }
 
     /** Prints one response; watches that share the output take turns. */
     void print(WatchResponse reply) throws CommandFailure, InterruptedException {

@@ -32,15 +32,6 @@ public record Checkup(
         prefixes = List.copyOf(prefixes);
     }
 
-    /** One that has made no member read all its keys. */
-    public Checkup(
-            ClusterStatus status,
-            @Nullable ClusterStatus earlier,
-            List<Space.Prefix> prefixes,
-            @Nullable BackupStatus backup) {
-        this(status, earlier, prefixes, backup, null);
-    }
-
     public Checkup with(HashCheck compared) {
         return new Checkup(status, earlier, prefixes, backup, compared);
     }

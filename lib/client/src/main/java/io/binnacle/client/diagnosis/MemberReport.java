@@ -33,50 +33,6 @@ public record MemberReport(
         boolean memoryFull,
         @Nullable AutopilotStatus autopilot) {
 
-    /** A sample that says nothing of a release, a revision or an autopilot. */
-    public MemberReport(
-            Server server,
-            String version,
-            boolean hasLeader,
-            long leader,
-            long committedIndex,
-            long appliedIndex,
-            long fileBytes,
-            long inUseBytes,
-            long quotaBytes) {
-        this(
-                server,
-                version,
-                null,
-                hasLeader,
-                leader,
-                committedIndex,
-                appliedIndex,
-                fileBytes,
-                inUseBytes,
-                quotaBytes,
-                0,
-                false,
-                null);
-    }
-
-    public MemberReport with(@Nullable AutopilotStatus other) {
-        return new MemberReport(
-                server,
-                version,
-                release,
-                hasLeader,
-                leader,
-                committedIndex,
-                appliedIndex,
-                fileBytes,
-                inUseBytes,
-                quotaBytes,
-                revision,
-                memoryFull,
-                other);
-    }
-
     /** Which program a member runs. */
     public enum Server {
         BINNACLE,

@@ -3,6 +3,7 @@ package io.binnacle.client.etcd;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import io.binnacle.api.etcdserverpb.AuthenticateRequest;
+import io.binnacle.base.Check;
 import io.binnacle.base.Code;
 import io.binnacle.client.Call;
 import io.binnacle.client.Channel;
@@ -187,7 +188,7 @@ public final class Client implements AutoCloseable {
                         "cardinality violation: expected <EOF> for non server-streaming RPCs, but received another"
                                 + " message");
             }
-            Status status = ended(call);
+            Status status = Check.present(call.status());
             if (status.ok() && reply != null) return parsed(method, reply);
             RpcFailure failure = RpcFailure.of(
                     status.ok()
@@ -199,12 +200,6 @@ public final class Client implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new RpcFailure(Code.CANCELLED, "context canceled");
         }
-    }
-
-    private static Status ended(Call call) {
-        Status status = call.status();
-        if (status == null) throw new IllegalStateException("the call ended without a status");
-        return status;
     }
 
     private static <R extends MessageLite> R parsed(Method<?, R> method, byte[] reply) throws RpcFailure {
@@ -279,7 +274,7 @@ public final class Client implements AutoCloseable {
         public byte @Nullable [] nextEncoded() throws RpcFailure, InterruptedException {
             byte[] message = call.take();
             if (message != null) return message;
-            Status status = ended(call);
+            Status status = Check.present(call.status());
             if (status.ok()) return null;
             throw RpcFailure.of(status);
         }

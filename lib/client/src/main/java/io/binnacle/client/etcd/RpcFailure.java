@@ -11,17 +11,11 @@ public final class RpcFailure extends Exception {
             "check that a member is listening there, or specify another with --endpoints";
 
     private static final long serialVersionUID = 1;
-    private final Code code;
-    private final String description;
-    private final boolean untouched;
-    private final String explanation;
+    private final transient Status status;
 
     private RpcFailure(Status status) {
         super(status.description(), null, false, false);
-        this.code = status.code();
-        this.description = status.description();
-        this.untouched = status.untouched();
-        this.explanation = status.explanation();
+        this.status = status;
     }
 
     public RpcFailure(Code code, String description) {
@@ -33,38 +27,38 @@ public final class RpcFailure extends Exception {
     }
 
     public Code code() {
-        return code;
+        return status.code();
     }
 
     public String description() {
-        return description;
+        return status.description();
     }
 
     /** Whether the server definitely has not started processing the request. */
     public boolean untouched() {
-        return untouched;
+        return status.untouched();
     }
 
     /** Whether this is the given server error. */
     public boolean is(String text) {
-        return description.equals(text);
+        return description().equals(text);
     }
 
     /** The user-facing message: a server's own errors verbatim, anything else in gRPC's format. */
     public String text() {
-        if (code == Code.DEADLINE_EXCEEDED) return "context deadline exceeded";
-        boolean known =
-                description.startsWith("etcdserver: ") && !description.equals("etcdserver: permission not given");
-        return (known ? description : raw()) + (explanation.isEmpty() ? "" : ": " + explanation);
+        if (code() == Code.DEADLINE_EXCEEDED) return "context deadline exceeded";
+        boolean known = description().startsWith("etcdserver: ") && !is("etcdserver: permission not given");
+        return (known ? description() : raw()) + (status.explanation().isEmpty() ? "" : ": " + status.explanation());
     }
 
     /** The message in gRPC's format. */
     public String raw() {
-        return "rpc error: code = " + code.title() + " desc = " + description;
+        return "rpc error: code = " + code().title() + " desc = " + description();
     }
 
     /** A suggestion for the user if the connection failed; otherwise empty. The error line itself matches etcd's. */
     public String hint() {
+        String description = description();
         if (!description.startsWith("latest balancer error")) return "";
         if (description.contains("HTTPS_PROXY")) {
             return "check HTTPS_PROXY and its password, or add the member's host to NO_PROXY";

@@ -190,7 +190,7 @@ final class Probe implements AutoCloseable {
     }
 
     private void readAutopilot(long nanos) throws InterruptedException {
-        if (scrape == null || scrape.sample().server() != Server.BINNACLE) return;
+        if (scrape == null || scrape.server() != Server.BINNACLE) return;
         try {
             autopilot = AutopilotStatus.parse(HttpPage.get(transport, AutopilotStatus.PATH, client.token(), nanos));
         } catch (IOException unserved) {
@@ -274,7 +274,7 @@ final class Probe implements AutoCloseable {
 
     @Nullable
     MemberReport sample() {
-        MemberReport scraped = scrape == null ? null : scrape.sample().with(autopilot);
+        MemberReport scraped = scrape == null ? null : scrape.sample(autopilot);
         if (status == null) return scraped;
         return new MemberReport(
                 scraped == null ? Server.UNKNOWN : scraped.server(),

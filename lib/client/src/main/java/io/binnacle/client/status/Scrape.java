@@ -1,5 +1,6 @@
 package io.binnacle.client.status;
 
+import io.binnacle.api.status.AutopilotStatus;
 import io.binnacle.api.status.Certificate;
 import io.binnacle.base.Release;
 import io.binnacle.client.diagnosis.BackupStatus;
@@ -78,11 +79,14 @@ public final class Scrape {
         return series.containsKey("binnacle_standby_lag_seconds");
     }
 
+    Server server() {
+        return series.keySet().stream().anyMatch(name -> name.startsWith("binnacle_")) ? Server.BINNACLE : Server.ETCD;
+    }
+
     /** What the status call would say too. */
-    public MemberReport sample() {
-        boolean binnacle = series.keySet().stream().anyMatch(name -> name.startsWith("binnacle_"));
+    MemberReport sample(@Nullable AutopilotStatus autopilot) {
         return new MemberReport(
-                binnacle ? Server.BINNACLE : Server.ETCD,
+                server(),
                 info("etcd_server_version", "server_version"),
                 series.containsKey(BUILD) ? new Release(info(BUILD, "version"), info(BUILD, "commit")) : null,
                 gauge("etcd_server_has_leader") == 1,
@@ -94,7 +98,7 @@ public final class Scrape {
                 Math.max(0, gauge("etcd_server_quota_backend_bytes")),
                 gauge("etcd_debugging_mvcc_current_revision"),
                 gauge("binnacle_memory_full") == 1,
-                null);
+                autopilot);
     }
 
     /** What only the metrics say. */

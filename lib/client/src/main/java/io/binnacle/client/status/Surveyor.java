@@ -70,9 +70,9 @@ public record Surveyor(ClientConfig config, Transports transports, Console conso
             ClusterStatus first = survey.ask();
             long began = System.nanoTime();
             List<Space.Prefix> prefixes = prefixes(first);
-            if (first.healthyVoters() == 0 || pause.isZero()) return new Checkup(first, null, prefixes, backup);
+            if (first.healthyVoters() == 0 || pause.isZero()) return new Checkup(first, null, prefixes, backup, null);
             Thread.sleep(pause.minusNanos(System.nanoTime() - began));
-            return new Checkup(survey.askAgain(), first, prefixes, backup);
+            return new Checkup(survey.askAgain(), first, prefixes, backup, null);
         }
     }
 
@@ -133,9 +133,7 @@ public record Surveyor(ClientConfig config, Transports transports, Console conso
     public MemberReport.Server server(String endpoint) throws CommandFailure, InterruptedException {
         try {
             Scrape scrape = Scrape.of(HttpPage.get(transport(endpoint), "/metrics", nanos));
-            return scrape == null
-                    ? MemberReport.Server.UNKNOWN
-                    : scrape.sample().server();
+            return scrape == null ? MemberReport.Server.UNKNOWN : scrape.server();
         } catch (IOException unserved) {
             return MemberReport.Server.UNKNOWN; // it may serve HTTP on another port
         }

@@ -112,7 +112,7 @@ class CheckupTest {
     }
 
     private List<String> findings() {
-        return new Checkup(status(), earlier, prefixes, backup)
+        return new Checkup(status(), earlier, prefixes, backup, null)
                 .findings().stream()
                         .map(each -> each.verdict() + " " + each.check() + " " + each.cure())
                         .toList();
@@ -142,7 +142,7 @@ class CheckupTest {
     @Test
     void theDoctorsOwnComparisonBlamesAMemberOnlyAgainstAMajorityOfAllVoters() {
         m1.mismatch = true;
-        Checkup checkup = new Checkup(status(), null, prefixes, null);
+        Checkup checkup = new Checkup(status(), null, prefixes, null, null);
         List<List<String>> sides = List.of(List.of("m1"), List.of("m2", "m3"));
 
         assertThat(checkup.with(new HashCheck(7, sides, 3, "")).findings())
@@ -237,7 +237,7 @@ class CheckupTest {
     void aMembersOwnTrendNeedsNoEarlierStatus() {
         m1.space = new Space(0, 100 * MB, Duration.ofHours(1), List.of());
 
-        assertThat(new Checkup(status(), null, prefixes, null).trend())
+        assertThat(new Checkup(status(), null, prefixes, null, null).trend())
                 .hasValue(new QuotaTrend(100 * MB, Duration.ofHours(1), Duration.ofHours(9)));
     }
 

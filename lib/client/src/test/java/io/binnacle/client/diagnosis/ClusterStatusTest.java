@@ -19,7 +19,8 @@ class ClusterStatusTest {
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
     private static MemberReport sample(long leader, long committed, long applied) {
-        return new MemberReport(Server.ETCD, "3.7.4", leader != 0, leader, committed, applied, 10, 10, 100);
+        return new MemberReport(
+                Server.ETCD, "3.7.4", null, leader != 0, leader, committed, applied, 10, 10, 100, 0, false, null);
     }
 
     private static MemberStatus voter(long id, State state, MemberReport sample) {
@@ -107,7 +108,8 @@ class ClusterStatusTest {
         "ETCD, 90, 90, 0, HEALTHY"
     })
     void spaceIsCountedAsEachServerCountsIt(Server server, long file, long inUse, long quota, ClusterHealth verdict) {
-        MemberReport sample = new MemberReport(server, "3.7.4", true, 1, 9, 9, file, inUse, quota);
+        MemberReport sample =
+                new MemberReport(server, "3.7.4", null, true, 1, 9, 9, file, inUse, quota, 0, false, null);
 
         assertThat(cluster(voter(1, State.HEALTHY, sample)).verdict()).isEqualTo(verdict);
     }

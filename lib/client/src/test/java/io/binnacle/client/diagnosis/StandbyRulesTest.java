@@ -72,12 +72,25 @@ class StandbyRulesTest {
                 "/my data",
                 "/wal",
                 List.of());
-        var ofVoter = new MemberReport(voterServer, "3.7.1", true, 1, 99_000, 99_000, 1000, 1000, QUOTA_BYTES);
+        var ofVoter = new MemberReport(
+                voterServer, "3.7.1", null, true, 1, 99_000, 99_000, 1000, 1000, QUOTA_BYTES, 0, false, null);
         var ofStandby = new MemberReport(
-                Server.BINNACLE, "3.7.2", true, 1, 9, 9, standbyBytes, standbyBytes, standbyQuotaBytes);
+                Server.BINNACLE,
+                "3.7.2",
+                null,
+                true,
+                1,
+                9,
+                9,
+                standbyBytes,
+                standbyBytes,
+                standbyQuotaBytes,
+                0,
+                false,
+                null);
         List<MemberStatus> members = List.of(member(1, voter, ofVoter, null), member(2, standby, ofStandby, own));
         return new Checkup(
-                new ClusterStatus(NOW, 7, true, members, List.of(), List.of(), List.of()), null, List.of(), null);
+                new ClusterStatus(NOW, 7, true, members, List.of(), List.of(), List.of()), null, List.of(), null, null);
     }
 
     @ParameterizedTest

@@ -33,9 +33,21 @@ class ScrapeTest {
             etcd_server_quota_backend_bytes -1
             """);
 
-        assertThat(scrape.sample())
+        assertThat(scrape.sample(null))
                 .isEqualTo(new MemberReport(
-                        MemberReport.Server.ETCD, "3.5.36", true, 0x8e9e05c52164694dL, 1_234_567, 12, 1L << 31, 0, 0));
+                        MemberReport.Server.ETCD,
+                        "3.5.36",
+                        null,
+                        true,
+                        0x8e9e05c52164694dL,
+                        1_234_567,
+                        12,
+                        1L << 31,
+                        0,
+                        0,
+                        0,
+                        false,
+                        null));
     }
 
     @Test
@@ -44,7 +56,7 @@ class ScrapeTest {
         Scrape scrape = scrape(ID + "binnacle_certificate_not_before_seconds" + labels + "5\n"
                 + "binnacle_certificate_not_after_seconds" + labels + "1.8e+09\n");
 
-        assertThat(scrape.sample().server()).isEqualTo(MemberReport.Server.BINNACLE);
+        assertThat(scrape.sample(null).server()).isEqualTo(MemberReport.Server.BINNACLE);
         assertThat(scrape.certificates())
                 .containsExactly(new Certificate(
                         "CN=c\\,d\n",
@@ -79,7 +91,7 @@ class ScrapeTest {
             """);
 
         assertThat(scrape.vitals().indexPercent()).isEqualTo(88);
-        assertThat(scrape.sample().memoryFull()).isTrue();
+        assertThat(scrape.sample(null).memoryFull()).isTrue();
     }
 
     @ParameterizedTest

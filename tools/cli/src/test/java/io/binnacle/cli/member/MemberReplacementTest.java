@@ -41,16 +41,10 @@ class MemberReplacementTest {
                                     ? State.STALLED
                                     : traits.contains("n") ? State.LEADERLESS : State.HEALTHY;
             boolean silent = state == State.UNSTARTED || state == State.UNREACHABLE;
+            long leader = traits.contains("x") ? id : 1;
+            long applied = traits.contains("b") ? 7000 : 9000;
             MemberReport sample = new MemberReport(
-                    MemberReport.Server.ETCD,
-                    "3.7.4",
-                    true,
-                    traits.contains("x") ? id : 1,
-                    9000,
-                    traits.contains("b") ? 7000 : 9000,
-                    1,
-                    1,
-                    0);
+                    MemberReport.Server.ETCD, "3.7.4", null, true, leader, 9000, applied, 1, 1, 0, 0, false, null);
             MemberMetrics vitals = new MemberMetrics(
                     Instant.EPOCH,
                     0,

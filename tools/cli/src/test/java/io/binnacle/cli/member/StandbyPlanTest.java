@@ -15,7 +15,7 @@ class StandbyPlanTest {
     private final StandbyPlan plan = new StandbyPlan("far", List.of("http://far:2380"), 1);
 
     private static ClusterStatus clusterOf(String version) {
-        var report = new MemberReport(MemberReport.Server.ETCD, version, true, 1, 9, 9, 1, 1, 0);
+        var report = new MemberReport(MemberReport.Server.ETCD, version, null, true, 1, 9, 9, 1, 1, 0, 0, false, null);
         var voter = new MemberStatus(
                 1, "m1", MemberStatus.Role.VOTER, List.of(), "", MemberStatus.State.HEALTHY, "", report, null, null);
         return new ClusterStatus(Instant.EPOCH, 7, true, List.of(voter), List.of(), List.of(), List.of());

@@ -19,13 +19,13 @@ import io.binnacle.client.status.StatusJson;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class StatusFormatsTest {
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
     private static final Release RELEASE = new Release("1.2.3", "0123abc");
-    private static final MemberReport SAMPLE = new MemberReport(
-            MemberReport.Server.BINNACLE, "3.7.4", RELEASE, true, -1, 9, 7, 900, 250, 1000, 0, false, null);
+    private static final MemberReport SAMPLE = sample(null);
     private static final ClusterStatus STATUS = new ClusterStatus(
             NOW,
             0xc1,
@@ -46,6 +46,11 @@ class StatusFormatsTest {
             List.of(new ClusterStatus.Alarm(0, "7")),
             List.of(new Certificate("CN=a", Instant.EPOCH, Instant.parse("2031-01-01T00:00:00Z"), List.of("a", "b"))),
             List.of());
+
+    private static MemberReport sample(@Nullable AutopilotStatus autopilot) {
+        return new MemberReport(
+                MemberReport.Server.BINNACLE, "3.7.4", RELEASE, true, -1, 9, 7, 900, 250, 1000, 0, false, autopilot);
+    }
 
     @Test
     void theTableShowsEverythingAndQuotesControlCharacters() {
@@ -72,8 +77,7 @@ class StatusFormatsTest {
     @Test
     void bothFormatsListWhatTheAutopilotsDid() {
         var taken = new AutopilotStatus.Taken(NOW.plusMillis(5), "hand-over", "slow");
-        MemberReport acted =
-                SAMPLE.with(new AutopilotStatus("self", Duration.ofMinutes(5), List.of(taken), Space.UNKNOWN));
+        MemberReport acted = sample(new AutopilotStatus("self", Duration.ofMinutes(5), List.of(taken), Space.UNKNOWN));
         List<MemberStatus> members =
                 List.of(new MemberStatus(-1, "a", Role.VOTER, List.of(), "a:1", State.HEALTHY, "", acted, null, null));
         ClusterStatus status = new ClusterStatus(NOW, 0xc1, true, members, List.of(), List.of(), List.of());
@@ -89,14 +93,14 @@ class StatusFormatsTest {
     void theDoctorLeavesNoCureToPasteThatHasControlCharacters() {
         var finding = new HealthFinding(ClusterHealth.DEGRADED, "member", "down", "binnacle member replace 'b\u001b'");
 
-        assertThat(DoctorText.of(new Checkup(STATUS, null, List.of(), null), List.of(finding)))
+        assertThat(DoctorText.of(new Checkup(STATUS, null, List.of(), null, null), List.of(finding)))
                 .contains("    # \"binnacle member replace 'b\\x1b'\"\n");
     }
 
     @Test
     void theDoctorGivesEachCure() {
         List<Space.Prefix> prefixes = List.of(new Space.Prefix("/a/", 2, 200, 0, false));
-        Checkup checkup = new Checkup(STATUS, null, prefixes, new BackupStatus("c:1", Duration.ofMinutes(3), ""));
+        Checkup checkup = new Checkup(STATUS, null, prefixes, new BackupStatus("c:1", Duration.ofMinutes(3), ""), null);
 
         assertThat(DoctorText.of(checkup, checkup.findings())).isEqualTo("""
             The cluster is degraded. Voters serving: 1 of 1, and none may fail.

@@ -1,6 +1,5 @@
 package io.binnacle.console.api;
 
-import io.binnacle.archive.history.ChangeBatch;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.text.RawText;
 import io.binnacle.base.text.ReportText;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The latest changes, newest first. On request they have summaries, Kubernetes' routine is only counted, and all that
@@ -85,25 +83,18 @@ public record ChangesRoute(Source source) {
 
     /** The revisions that deleted several keys. */
     private Map<Long, Contract.Request> requests(List<Edit> edits, long first, long last) {
-        Map<Long, Contract.Request> requests = new HashMap<>();
+        Map<Long, Deletion> deletions = new HashMap<>();
         for (Edit edit : edits) {
-            if (edit.after().exists()) continue;
-            requests.merge(
-                    edit.revision(),
-                    new Contract.Request(1, edit.key(), List.of(edit.key())),
-                    (known, _) -> new Contract.Request(
-                            known.count() + 1,
-                            ChangeBatch.common(known.prefix(), edit.key()),
-                            known.count() < NAMED_MAX
-                                    ? Stream.concat(known.keys().stream(), Stream.of(edit.key()))
-                                            .toList()
-                                    : known.keys()));
+            if (!edit.after().exists())
+                deletions.merge(edit.revision(), Deletion.of(edit), (known, _) -> known.and(edit));
         }
-        for (Deletion one : source.dropped(first, last)) {
-            requests.computeIfPresent(
-                    one.revision(), (_, sample) -> new Contract.Request(one.count(), one.prefix(), sample.keys()));
-        }
-        requests.values().removeIf(request -> request.count() == 1);
+        for (Deletion whole : source.dropped(first, last)) deletions.replace(whole.revision(), whole);
+        Map<Long, Contract.Request> requests = new HashMap<>();
+        deletions.forEach((revision, one) -> {
+            List<Bytes> named =
+                    one.sample().stream().limit(NAMED_MAX).map(Edit::key).toList();
+            if (one.count() > 1) requests.put(revision, new Contract.Request(one.count(), one.prefix(), named));
+        });
         return requests;
     }
 

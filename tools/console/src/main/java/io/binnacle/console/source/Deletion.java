@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 public record Deletion(long revision, Bytes prefix, long count, List<Edit> sample) {
     private static final int SAMPLE_MAX = 20;
 
-    static Deletion of(Edit first) {
+    public static Deletion of(Edit first) {
         return new Deletion(first.revision(), first.key(), 1, List.of(first));
     }
 
-    Deletion and(Edit next) {
+    public Deletion and(Edit next) {
         List<Edit> kept = isLarge()
                 ? sample
                 : Stream.concat(sample.stream(), Stream.of(next)).toList();

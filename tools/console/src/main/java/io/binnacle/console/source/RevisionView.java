@@ -24,44 +24,40 @@ public final class RevisionView {
     }
 
     private final Store store;
-    private final Origin origin;
-    private final long revision;
-    private final @Nullable Instant time;
+    private final Shown shown;
     private final Indexer indexer;
     private @Nullable PackedIndex index;
 
-    RevisionView(Store store, Origin origin, long revision, @Nullable Instant time, Indexer indexer) {
+    RevisionView(Store store, Shown shown, Indexer indexer) {
         this.store = store;
-        this.origin = origin;
-        this.revision = revision;
-        this.time = time;
+        this.shown = shown;
         this.indexer = indexer;
     }
 
     public long revision() {
-        return revision;
+        return shown.revision;
     }
 
     public Origin origin() {
-        return origin;
+        return shown.from;
     }
 
     public Shown shown() {
-        return new Shown(revision, time, origin);
+        return shown;
     }
 
     /** The key, or null if it does not exist. */
     public @Nullable KeyValue get(Bytes key) throws IOException {
         // A file finds a key by its revision, or else by reading all later ones.
-        PackedIndex known = origin == Origin.SNAPSHOT ? indexIfReady() : null;
-        if (known == null) return store.get(key, revision, 0);
+        PackedIndex known = origin() == Origin.SNAPSHOT ? indexIfReady() : null;
+        if (known == null) return store.get(key, revision(), 0);
         Stat stat = known.first(KeyRange.point(key));
-        return stat == null ? null : store.get(key, revision, stat.modRevision());
+        return stat == null ? null : store.get(key, revision(), stat.modRevision());
     }
 
     /** The matching keys of a range with their values, in order. A cluster is read at a pace. */
     public OrderedPairs pairs(KeyRange range, Predicate<Bytes> keys) throws IOException {
-        return store.pairs(revision, range, keys);
+        return store.pairs(revision(), range, keys);
     }
 
     /** Visits all {@link #pairs}. */
@@ -97,8 +93,8 @@ public final class RevisionView {
 
     /** The first names in a range, without waiting for the index. Only a cluster can tell. */
     public List<Bytes> names(KeyRange range, int countMax) throws IOException {
-        Check.that(origin == Origin.CLUSTER, "only a cluster lists names");
-        return ((ClusterStore) store).names(range, revision, countMax);
+        Check.that(origin() == Origin.CLUSTER, "only a cluster lists names");
+        return ((ClusterStore) store).names(range, revision(), countMax);
     }
 
     /** The store that holds this revision. It knows leases, users and roles only as they are at its end. */

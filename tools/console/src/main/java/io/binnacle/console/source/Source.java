@@ -350,7 +350,7 @@ public final class Source implements Closeable {
     }
 
     private RevisionView view(History holder, Store from, long revision) {
-        return new RevisionView(from, holder.origin(), revision, time(revision), nanos -> {
+        return new RevisionView(from, new RevisionView.Shown(revision, time(revision), holder.origin()), nanos -> {
             boolean mirrored = from.equals(store) && (!threads.isEmpty() || nanos <= 0);
             PackedIndex index = mirrored ? mirror.at(revision, nanos) : null;
             return index == null ? scanned(from, revision, nanos) : index;

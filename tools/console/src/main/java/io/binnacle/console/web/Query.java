@@ -14,13 +14,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The parameters of a request. None of them ever names an endpoint or a file. */
-public final class Query {
-    private final Map<String, String> values;
-
-    /** The parameters as a command gives them. */
-    public Query(Map<String, String> values) {
-        this.values = values;
-    }
+public record Query(Map<String, String> values) {
 
     static Query ofUrl(@Nullable String encoded) throws Problem {
         Map<String, String> values = new HashMap<>();
