@@ -146,7 +146,7 @@ final class Connections {
         RpcServer.Encryption tls = encryption;
         if (tls != null) tls.encrypt(pipeline);
         ReadGate gate = new ReadGate(sizes);
-        WriteGate writes = new WriteGate(loops.memory(), loop.ticker(limits.peers()));
+        WriteGate writes = new WriteGate(channel, loops.memory(), loop.ticker(limits.peers()));
         pipeline.addLast(writes);
         pipeline.addLast(gate);
         pipeline.addLast(new ProtocolSniffer(

@@ -388,9 +388,9 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         return gate.account();
     }
 
-    /** See {@link WriteGate#givenUp}. */
+    /** See {@link Buffers.Account#isClosing}. */
     boolean givenUp() {
-        return gate.givenUp();
+        return account().isClosing();
     }
 
     ChannelPromise promise() {

@@ -1,21 +1,20 @@
 package io.binnacle.rpc.netty;
 
-import io.binnacle.base.Check;
 import io.binnacle.rpc.flow.Buffers;
 import io.binnacle.rpc.flow.ResponseBuffer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelPromise;
+import io.netty.channel.CoalescingBufferQueue;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.AbstractNioChannel;
 import java.nio.channels.ClosedChannelException;
-import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Feeds writes to the socket one chunk at a time. Netty immediately copies every write to direct memory, which is
@@ -25,33 +24,27 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // failed writes are released with the connection
 final class WriteGate extends ChannelDuplexHandler {
 
-    private static final int WRITABILITY = 1; // this handler's writability flag on the channel
     private static final long LOOK_MILLIS = 500;
 
     private final ServerMemory memory;
     private final DirectMemory direct;
     private final Buffers.Account account;
-    private final ArrayDeque<Held> queue = new ArrayDeque<>(0);
+    private final Channel channel;
+    /** What it holds counts towards the channel's water marks. */
+    private final CoalescingBufferQueue queue;
+
     private final ResponseBuffer output;
-    private long queuedBytes;
     private long given; // bytes handed to the socket and possibly still pending
     private boolean slow; // the socket has a backlog and notifies us when drained
     private boolean watching;
-    private boolean full;
-    private @Nullable ChannelHandlerContext context;
 
-    private record Held(ByteBuf bytes, ChannelPromise promise) {}
-
-    WriteGate(ServerMemory memory, Buffers.Ticker ticker) {
+    WriteGate(Channel channel, ServerMemory memory, Buffers.Ticker ticker) {
+        this.channel = channel;
+        this.queue = new CoalescingBufferQueue(channel, 0, true);
         this.memory = memory;
         this.direct = memory.direct;
         this.account = ticker.open(this::giveUp);
         this.output = new ResponseBuffer(account);
-    }
-
-    @Override
-    public void handlerAdded(ChannelHandlerContext ctx) {
-        context = ctx;
     }
 
     Buffers.Account account() {
@@ -65,49 +58,45 @@ final class WriteGate extends ChannelDuplexHandler {
 
     /** HTTP/2's streams count their data until it has left this queue, so only the rest counts here. */
     void count() {
+        count(queue.readableBytes());
+    }
+
+    private void count(long queuedBytes) {
         long streamsBytes = account.backlogBytes() - output.backlogBytes();
         output.queue(Math.max(0, queuedBytes - streamsBytes) - output.queuedBytes());
     }
 
     /** Schedules the connection to close, never from within a write. Runs on any loop. */
     private void giveUp() {
-        ChannelHandlerContext own = Check.present(context);
         long bytes = account.bytes();
-        NettyLoop.submit(own.executor(), () -> {
-            if (!own.channel().isOpen()) return;
-            memory.evicted(own.channel(), bytes);
-            own.pipeline().firstContext().close(); // skips the TLS shutdown, which would stall too
+        NettyLoop.submit(channel.eventLoop(), () -> {
+            if (!channel.isOpen()) return;
+            memory.evicted(channel, bytes);
+            channel.pipeline().firstContext().close(); // skips the TLS shutdown, which would stall too
         });
-    }
-
-    /** Whether the connection is being closed to free memory, so that nothing more may be buffered for it. */
-    boolean givenUp() {
-        return account.isClosing();
     }
 
     @Override
     public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
         ByteBuf bytes = (ByteBuf) message;
         int length = bytes.readableBytes();
-        if (!givenUp() && queue.isEmpty() && given + length <= direct.pieceBytes()) {
+        if (!account.isClosing() && queue.isEmpty() && given + length <= direct.pieceBytes()) {
             given += length;
             if (slow) direct.inSockets(length);
             ctx.write(bytes, promise);
             return;
         }
-        queuedBytes += length;
-        count();
-        boolean dropped = givenUp();
+        count((long) queue.readableBytes() + length);
+        boolean dropped = account.isClosing();
         if (dropped) bytes.release(); // the promise fails when the connection closes
-        queue.add(new Held(dropped ? Unpooled.EMPTY_BUFFER : bytes, promise));
-        if (!full && queuedBytes >= RpcConfig.SOCKET_BYTES_HIGH) writable(ctx, false);
+        queue.add(dropped ? Unpooled.EMPTY_BUFFER : bytes, promise);
     }
 
     @Override
     public void flush(ChannelHandlerContext ctx) {
         ctx.flush();
         while (!slow) {
-            long pending = pending(ctx);
+            long pending = pending();
             if (pending > 0) {
                 slow = true;
                 given = pending;
@@ -122,8 +111,7 @@ final class WriteGate extends ChannelDuplexHandler {
                 return;
             }
             given = 0;
-            if (givenUp() || queue.isEmpty()) return;
-            give(ctx);
+            if (!give(ctx)) return;
             ctx.flush();
         }
     }
@@ -155,9 +143,10 @@ final class WriteGate extends ChannelDuplexHandler {
         return buffer.isEmpty() || buffer.totalPendingWriteBytes() - buffer.currentProgress() != before;
     }
 
-    private static long pending(ChannelHandlerContext ctx) {
-        ChannelOutboundBuffer buffer = ctx.channel().unsafe().outboundBuffer();
-        return buffer == null ? 0 : buffer.totalPendingWriteBytes(); // null: closed, so all writes fail
+    /** What the socket has been handed, and has not taken. */
+    private long pending() {
+        ChannelOutboundBuffer buffer = channel.unsafe().outboundBuffer(); // null once closed, so that all writes fail
+        return buffer == null ? 0 : buffer.totalPendingWriteBytes() - queue.readableBytes();
     }
 
     /** Called when the socket has drained. */
@@ -166,56 +155,31 @@ final class WriteGate extends ChannelDuplexHandler {
         given = 0;
         slow = false;
         if (open) account.progressed();
-        if (!open || givenUp() || queue.isEmpty()) return;
-        give(ctx);
-        flush(ctx);
+        if (open && give(ctx)) flush(ctx);
     }
 
-    /** Hands the socket the next chunk of queued data. */
-    private void give(ChannelHandlerContext ctx) {
-        int room = direct.pieceBytes();
-        for (Held first = queue.peek(); first != null && room > 0; first = queue.peek()) {
-            int length = first.bytes().readableBytes();
-            if (length <= room) {
-                queue.poll();
-                ctx.write(first.bytes(), first.promise());
-            } else {
-                length = room;
-                ctx.write(first.bytes().readRetainedSlice(length)).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
-            }
-            room -= length;
-            queuedBytes -= length;
-            given += length;
-        }
+    /** Hands the socket the next chunk of queued data, if there is one. */
+    private boolean give(ChannelHandlerContext ctx) {
+        if (account.isClosing() || queue.isEmpty()) return false;
+        ChannelPromise written = ctx.newPromise().addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+        ctx.write(queue.remove(direct.pieceBytes(), written), written);
         count();
-        if (full && queuedBytes <= RpcConfig.SOCKET_BYTES_LOW) writable(ctx, true);
-    }
-
-    private void writable(ChannelHandlerContext ctx, boolean now) {
-        full = !now;
-        ChannelOutboundBuffer buffer = ctx.channel().unsafe().outboundBuffer();
-        if (buffer != null) buffer.setUserDefinedWritability(WRITABILITY, now);
+        return true;
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        drop();
+        drop(ctx);
         ctx.fireChannelInactive();
     }
 
     @Override
     public void handlerRemoved(ChannelHandlerContext ctx) {
-        drop();
+        drop(ctx);
         account.close(); // the handlers behind this one were removed first
     }
 
-    private void drop() {
-        if (queue.isEmpty()) return;
-        ClosedChannelException gone = new ClosedChannelException();
-        queuedBytes = 0;
-        for (Held held = queue.poll(); held != null; held = queue.poll()) {
-            held.bytes().release();
-            held.promise().tryFailure(gone);
-        }
+    private void drop(ChannelHandlerContext ctx) {
+        if (!queue.isEmpty()) queue.releaseAndFailAll(ctx, new ClosedChannelException());
     }
 }

@@ -426,7 +426,8 @@ class TlsTest {
         TlsEncryption tls = new TlsEncryption(
                 settings(false, null, List.of()), TestServer.NO_NAMES, (at, name, chain, why) -> refused.add(why));
         ServerMemory memory = ServerMemory.ofProcess();
-        EmbeddedChannel channel = new EmbeddedChannel(new WriteGate(memory, memory.clients.new Ticker()));
+        EmbeddedChannel channel = new EmbeddedChannel();
+        channel.pipeline().addLast(new WriteGate(channel, memory, memory.clients.new Ticker()));
         channel.freezeTime();
         tls.encrypt(channel.pipeline());
         channel.writeInbound(Unpooled.wrappedBuffer(new byte[] {22, 3, 1})); // the beginning of a hello

@@ -25,8 +25,12 @@ class UnfinishedInputTest {
     private static final byte[] FIELD = RawClient.block("name", "v".repeat(1000));
 
     private final ServerMemory memory = new ServerMemory(new DirectMemory(2 * 3L * FIELD.length), 1 << 30);
-    private final WriteGate gate = new WriteGate(memory, memory.clients.new Ticker());
-    private final EmbeddedChannel channel = new EmbeddedChannel(gate);
+    private final EmbeddedChannel channel = new EmbeddedChannel();
+    private final WriteGate gate = new WriteGate(channel, memory, memory.clients.new Ticker());
+
+    UnfinishedInputTest() {
+        channel.pipeline().addLast(gate);
+    }
 
     @ParameterizedTest
     @ValueSource(ints = {3000, 40_000})

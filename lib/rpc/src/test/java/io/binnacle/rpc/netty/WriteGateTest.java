@@ -8,7 +8,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -23,7 +26,6 @@ import org.junit.jupiter.api.Test;
 class WriteGateTest {
 
     private static final int PIECE = 64 * 1024;
-    private static final int ENTRY_BYTES = 100; // Netty's accounting overhead per buffer
     private static final long PLENTY = 1L << 40;
 
     private final ServerMemory memory = new ServerMemory(new DirectMemory(PLENTY), 10_000_000);
@@ -38,9 +40,17 @@ class WriteGateTest {
     private final class SlowChannel extends EmbeddedChannel {
         private final ByteArrayOutputStream taken = new ByteArrayOutputStream();
         private int room;
+        private long offeredBytes;
 
         SlowChannel(ServerMemory memory) {
-            super(new WriteGate(memory, ticker));
+            pipeline().addLast(new ChannelOutboundHandlerAdapter() {
+                @Override
+                public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
+                    offeredBytes += ((ByteBuf) message).readableBytes();
+                    ctx.write(message, promise);
+                }
+            });
+            pipeline().addLast(new WriteGate(this, memory, ticker));
         }
 
         @Override
@@ -66,8 +76,9 @@ class WriteGateTest {
             return isOpen();
         }
 
+        /** What the socket has been handed, and has not taken. */
         long withSocket() {
-            return unsafe().outboundBuffer().totalPendingWriteBytes();
+            return offeredBytes - taken.size();
         }
     }
 
@@ -87,12 +98,12 @@ class WriteGateTest {
                 channel.writeAndFlush(Unpooled.wrappedBuffer(answer, 1_000_030, answer.length - 1_000_030));
         channel.runPendingTasks();
 
-        assertThat(channel.withSocket()).isLessThanOrEqualTo(PIECE + 3 * ENTRY_BYTES);
+        assertThat(channel.withSocket()).isLessThanOrEqualTo(PIECE);
         assertThat(channel.isWritable()).isFalse();
         for (int round = 0; channel.taken.size() < answer.length; round++) {
             assertThat(last.isDone()).isFalse();
             channel.takes(10_000 + 37 * round);
-            assertThat(channel.withSocket()).isLessThanOrEqualTo(PIECE + 3 * ENTRY_BYTES);
+            assertThat(channel.withSocket()).isLessThanOrEqualTo(PIECE);
         }
         assertThat(channel.taken.toByteArray()).isEqualTo(answer);
         assertThat(last.isSuccess()).isTrue();
