@@ -84,7 +84,7 @@ public final class Scrape {
     }
 
     /** What the status call would say too. */
-    MemberReport sample(@Nullable AutopilotStatus autopilot) {
+    public MemberReport sample(@Nullable AutopilotStatus autopilot) {
         return new MemberReport(
                 server(),
                 info("etcd_server_version", "server_version"),
