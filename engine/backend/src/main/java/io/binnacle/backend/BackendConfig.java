@@ -13,7 +13,8 @@ import java.util.function.Consumer;
  * @param sealNanos the maximum time from a buffer's first write until it is handed over, between entries
  * @param commitBytesMax the size up to which buffers are merged into one transaction, to keep commits short
  * @param initialMapBytes the initial mapping size etcd would use, which determines how the file grows
- * @param defragmentPages the maximum number of pages moved per defragmentation step
+ * @param defragmentPages the maximum number of pages moved per defragmentation step; a quarter as many leaves are
+ *     packed at a time
  * @param committerWaker wakes the thread of {@link Backend#committer()}
  * @param committed called on the committer's thread after each commit makes new file pages available to readers. The
  *     publisher of views should take a new one soon, even if no entry was applied, since an old view pins pages

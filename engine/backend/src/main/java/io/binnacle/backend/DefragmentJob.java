@@ -26,7 +26,6 @@ public final class DefragmentJob {
     }
 
     private static final double PACK_FILL_PERCENT = 0.9; // as in etcd's copying defragmentation
-    private static final int LEAVES_PER_LOOK = 64;
     private static final int LOOKS_PER_STEP = 16;
     private static final long GROWTH_BYTES = 1 << 20;
     /**
@@ -160,7 +159,7 @@ public final class DefragmentJob {
             for (int look = 0; look < LOOKS_PER_STEP && !committed; look++) {
                 Bytes bucket = Bucket.byName().get(packBucket).bucketName();
                 writer.fillPercent(bucket, PACK_FILL_PERCENT);
-                PackResult result = writer.pack(bucket, packFrom, LEAVES_PER_LOOK);
+                PackResult result = writer.pack(bucket, packFrom, Math.ceilDiv(config.defragmentPages(), 4));
                 if (result.pagesSaved() > 0) {
                     writer.commit();
                     committed = true;

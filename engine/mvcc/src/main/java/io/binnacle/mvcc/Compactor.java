@@ -21,9 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Compactor implements Agent {
 
-    /** Ends a batch of large values early. */
-    private static final long BATCH_BYTES_MAX = 8 << 20;
-
     private final CompactionWork work;
     private final Clock clock;
     private final Waker applyWaker;
@@ -125,8 +122,10 @@ final class Compactor implements Agent {
             this.revision = revision;
         }
 
+        /** Large values end a batch early. */
         boolean isFull() {
-            return records == work.config().compactionBatchRevisions() || bytes >= BATCH_BYTES_MAX;
+            return records == work.config().compactionBatchRevisions()
+                    || bytes >= 2 * view.limits().turnBytes();
         }
 
         @Override

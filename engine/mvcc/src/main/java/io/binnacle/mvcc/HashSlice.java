@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record HashSlice(HashAnswer.Hash hash, long next) {
     private static final long BYTES = 8 << 20;
-    private static final long STEP_BYTES = 256 << 10;
 
     /** Looking a record up in the index takes about as long as hashing this much. */
     private static final long RECORD_BYTES = 512;
@@ -26,7 +25,7 @@ public record HashSlice(HashAnswer.Hash hash, long next) {
     /**
      * Hashes a slice of the records up to {@code at}, 0 meaning the latest. The caller must hold the view.
      *
-     * @param pause is run after every 256 KiB
+     * @param pause is run after every sixteenth of a turn, which is 256 KiB
      * @return null if a running compaction has yet to delete more than a slice of records in the way
      */
     static @Nullable HashSlice of(MvccView view, long at, long from, boolean compacting, Runnable pause) {
@@ -64,7 +63,7 @@ public record HashSlice(HashAnswer.Hash hash, long next) {
         @Override
         public boolean accept(Bytes key, Bytes record) {
             stepBytes += RECORD_BYTES + record.length();
-            if (stepBytes >= STEP_BYTES) {
+            if (stepBytes >= view.limits().turnBytes() / 16) {
                 stepBytes = 0;
                 pause.run();
             }

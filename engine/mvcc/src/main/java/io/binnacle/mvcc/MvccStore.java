@@ -229,7 +229,7 @@ public final class MvccStore {
         if (at > view.revision()) return new HashAnswer.Refused(KvRefusal.FUTURE_REVISION);
         long resolved = at == 0 ? view.revision() : at;
         KvHash hash = new KvHash(view.compactRevision(), resolved, false);
-        HashedRecords records = new HashedRecords(view.index(), hash, wanted);
+        HashedRecords records = new HashedRecords(view, hash, wanted);
         view.backend().pass(Bucket.KEY, KvHash.BEGIN, KvHash.end(resolved), records);
         if (records.unwanted) return null;
         return new HashAnswer.Hash(hash.value(), resolved, view.compactRevision(), view.revision());
@@ -237,17 +237,16 @@ public final class MvccStore {
 
     /** Adds records to a hash until cancelled. */
     private static final class HashedRecords implements BackendView.ScanVisitor {
-        /** A few milliseconds of work. */
-        private static final int STEP_RECORDS = 4096;
-
         private final IndexView index;
+        private final int stepRecords;
         private final KvHash hash;
         private final BooleanSupplier wanted;
         private int sinceAsked;
         private boolean unwanted;
 
-        HashedRecords(IndexView index, KvHash hash, BooleanSupplier wanted) {
-            this.index = index;
+        HashedRecords(MvccView view, KvHash hash, BooleanSupplier wanted) {
+            this.index = view.index();
+            this.stepRecords = view.limits().turnKeys();
             this.hash = hash;
             this.wanted = wanted;
         }
@@ -255,7 +254,7 @@ public final class MvccStore {
         @Override
         public boolean accept(Bytes key, Bytes value) {
             hash.add(index, key, value);
-            if (++sinceAsked == STEP_RECORDS) {
+            if (++sinceAsked == stepRecords) {
                 sinceAsked = 0;
                 unwanted = !wanted.getAsBoolean();
             }

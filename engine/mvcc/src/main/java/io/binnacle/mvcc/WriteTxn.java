@@ -25,10 +25,8 @@ import org.jspecify.annotations.Nullable;
 public final class WriteTxn implements ReadState {
 
     private static final int SUB_MAX = Integer.MAX_VALUE - 8;
-    /** Value bytes read between yields. */
-    private static final int TURN_BYTES = 4 << 20;
-    /** The bytes of deleted keys from which a deletion is large, however few they are. */
-    private static final int COPIED_KEY_BYTES_MAX = 256 << 10;
+    /** A deletion is also large once its keys take this many bytes for each change of a turn, however few they are. */
+    private static final long KEY_BYTES_PER_CHANGE = 512;
 
     private final MvccStore store;
     private final KeyIndex index;
@@ -103,7 +101,7 @@ public final class WriteTxn implements ReadState {
 
     @Override
     public boolean visited() {
-        if (++visited >= limits.turnKeys() || loadedBytes >= TURN_BYTES) {
+        if (++visited >= limits.turnKeys() || loadedBytes >= limits.turnBytes()) {
             visited = 0;
             loadedBytes = 0;
             store.changedMuch();
@@ -169,7 +167,7 @@ public final class WriteTxn implements ReadState {
     private Event storeTombstone(Bytes key, int sub) {
         Bytes revisionKey = RevisionKey.tombstone(main, sub);
         deletedBytes += key.length();
-        if (sub >= limits.turnChanges() || deletedBytes > COPIED_KEY_BYTES_MAX) {
+        if (sub >= limits.turnChanges() || deletedBytes > KEY_BYTES_PER_CHANGE * limits.turnChanges()) {
             Tombstone tombstone = new Tombstone(key);
             backend.putLazily(revisionKey, tombstone);
             return tombstone;

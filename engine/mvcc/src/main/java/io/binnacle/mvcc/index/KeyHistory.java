@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyHistory {
 
-    /** Longer chunks would save little, and each write would copy more. */
-    private static final int RECENT_BYTES_MAX = 96;
-
     // The sizes of objects, with compact headers.
     private static final int HISTORY_BYTES = 16;
     private static final int CHUNK_BYTES = 32;
@@ -87,11 +84,16 @@ final class KeyHistory {
         return array.length == 0 ? 0 : (ARRAY_HEADER_BYTES + array.length + 7) & -8;
     }
 
-    /** Returns the history with one more revision: the key's newest so far, which {@code newest} has replaced. */
-    static KeyHistory append(@Nullable KeyHistory before, KeyRevision replaced, KeyRevision newest) {
+    /**
+     * Returns the history with one more revision: the key's newest so far, which {@code newest} has replaced.
+     *
+     * @param chunkBytes the length at which the recent revisions become a chunk; more than 96 would save little, and
+     *     each write would copy more
+     */
+    static KeyHistory append(@Nullable KeyHistory before, KeyRevision replaced, KeyRevision newest, int chunkBytes) {
         byte[] recent = before == null ? NONE : before.recent;
         Chunk chunks = before == null ? null : before.chunks;
-        if (recent.length < RECENT_BYTES_MAX) return new KeyHistory(Deltas.prepend(newest, replaced, recent), chunks);
+        if (recent.length < chunkBytes) return new KeyHistory(Deltas.prepend(newest, replaced, recent), chunks);
         return new KeyHistory(NONE, Chunk.of(Deltas.prepend(new KeyRevision(), replaced, recent), chunks));
     }
 

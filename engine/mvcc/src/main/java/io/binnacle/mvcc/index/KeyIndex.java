@@ -83,7 +83,7 @@ public final class KeyIndex {
             case Leaf leaf -> {
                 int slot = leaf.lowerBound(key);
                 if (leaf.holds(slot, key)) {
-                    heapBytes += leaf.replace(slot, revision);
+                    heapBytes += leaf.replace(slot, revision, leafKeys);
                     return null;
                 }
                 atEnd = rightmost && slot == leaf.count;

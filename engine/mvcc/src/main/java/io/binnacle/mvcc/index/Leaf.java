@@ -161,11 +161,11 @@ final class Leaf extends Node {
     }
 
     /** Adds a newer revision to an existing key, and returns the change in {@link #heapBytes()}. */
-    int replace(int slot, KeyRevision revision) {
+    int replace(int slot, KeyRevision revision, int leafKeys) {
         int before = heapBytes(slot);
         if (older == null) older = new KeyHistory[newest.length / KeyRevision.LONGS];
         KeyHistory shorter = older[slot];
-        KeyHistory history = KeyHistory.append(shorter, new KeyRevision().read(newest, slot), revision);
+        KeyHistory history = KeyHistory.append(shorter, new KeyRevision().read(newest, slot), revision, 3 * leafKeys);
         older[slot] = history;
         if (live(slot)) live--;
         revision.write(newest, slot);

@@ -12,9 +12,6 @@ import io.binnacle.raft.quorum.VoteResult;
 /** Campaigns and votes, thesis §3.4, §3.6.1, and pre-votes, §9.6. */
 final class Elections {
 
-    /** The page size, in encoded bytes, when scanning the log for membership changes. */
-    private static final long SCAN_PAGE_BYTES = 1 << 20;
-
     /** The type of campaign. */
     enum Campaign {
         /** First checks whether the election could be won. */
@@ -60,7 +57,7 @@ final class Elections {
         long low = Math.max(core.log.applied() + 1, core.log.firstIndex());
         long end = core.log.committed() + 1;
         while (low < end) {
-            LogRead read = core.log.entries(low, end, SCAN_PAGE_BYTES);
+            LogRead read = core.log.entries(low, end, core.messageBytesMax);
             if (!(read instanceof EntrySlice page)) return true; // unknown, so do not campaign yet
             for (int at = 0; at < page.size(); at++) {
                 if (page.get(at).changesMembership()) return true;

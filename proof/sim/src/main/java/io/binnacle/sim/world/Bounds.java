@@ -61,14 +61,26 @@ public record Bounds(
                 sometimes(random, 64, wide.forwardedBytes()),
                 sometimes(random, 4, wide.applyLag()),
                 sometimes(random, 64, wide.catchupBytes()),
-                sometimes(random, 64, wide.indexBytes())));
+                sometimes(random, 64, wide.indexBytes()),
+                (int) sometimes(random, 1, wide.turnMessages()),
+                (int) sometimes(random, 2, wide.waitingCalls())));
     }
 
     /** Wide bounds, but for these three of the member's limits. */
     public static Bounds of(long inboxBytes, long catchupBytes, long indexBytes) {
         RaftLimits raft = WIDE.member.raft();
         return WIDE.with(new MemberLimits(
-                StoreLimits.DEFAULT, raft, 256, 1 << 20, inboxBytes, inboxBytes, 5000, catchupBytes, indexBytes));
+                StoreLimits.DEFAULT,
+                raft,
+                256,
+                1 << 20,
+                inboxBytes,
+                inboxBytes,
+                5000,
+                catchupBytes,
+                indexBytes,
+                WIDE.member.turnMessages(),
+                WIDE.member.waitingCalls()));
     }
 
     /** These bounds, with other limits for the member itself. */

@@ -3,6 +3,7 @@ package io.binnacle.member.replication.applyloop;
 import io.binnacle.api.kv.RaftRequest;
 import io.binnacle.backend.Backend;
 import io.binnacle.io.Clock;
+import io.binnacle.member.replication.world.MemberLimits;
 import io.binnacle.member.state.commands.Applier;
 import io.binnacle.member.state.commands.ConfChanges;
 import io.binnacle.member.state.commands.Outcome;
@@ -16,11 +17,10 @@ import org.jspecify.annotations.Nullable;
 /** Holds the outcomes of applied entries until their callers may see them. Part of the apply agent. */
 public final class Replies {
 
-    private static final long HELD_BYTES_MAX = 1 << 20;
-
     private final PendingCalls pending;
     private final RequestEnds ends;
     private final Clock clock;
+    private final long heldBytesMax;
     /** Responses held until the state is published. */
     private final List<PendingReply> answers = new ArrayList<>();
 
@@ -32,7 +32,9 @@ public final class Replies {
     /** The size of the bodies in {@link #answers}. */
     private long heldBytes;
 
-    public Replies(Backend backend, PendingCalls pending, RequestEnds ends, Clock clock) {
+    /** Holds as many bytes of responses as the core hands out of entries, which the last may exceed. */
+    public Replies(Backend backend, PendingCalls pending, RequestEnds ends, Clock clock, MemberLimits limits) {
+        this.heldBytesMax = limits.raft().applyingBytesMax();
         this.pending = pending;
         this.ends = ends;
         this.clock = clock;
@@ -69,7 +71,7 @@ public final class Replies {
 
     /** Whether the responses must be sent before another entry is applied. */
     boolean full() {
-        return heldBytes >= HELD_BYTES_MAX;
+        return heldBytes >= heldBytesMax;
     }
 
     /** Responds to ordinary requests. Call once their changes are published. */

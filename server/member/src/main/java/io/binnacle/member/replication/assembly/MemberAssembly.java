@@ -65,9 +65,6 @@ import java.util.function.Supplier;
 /** Builds a member's state and agents from its open database and log. Each instance is used once. */
 public final class MemberAssembly {
 
-    /** One step of reading the log is held beside what the storage keeps, so it must be small beside any heap. */
-    private static final long LOAD_STEP_BYTES = 4 << 20;
-
     private final MemberSetup setup;
     private final MemberWorld world;
     private final Backend backend;
@@ -158,7 +155,7 @@ public final class MemberAssembly {
         AppliedPosition from = startPosition(memory, members);
         Snapshots snapshots = snapshots(logWriter, members);
         StateMachine.Rules rules = new StateMachine.Rules(quota, setup.cluster().learnersMax());
-        Replies replies = new Replies(backend, pending, ends, clock);
+        Replies replies = new Replies(backend, pending, ends, clock, world.limits());
 
         ApplyLoop apply =
                 new ApplyLoop(backend, replica, from, rules, install, replies, snapshots, links, listener, clock);
@@ -336,8 +333,10 @@ public final class MemberAssembly {
 
     /** Reads the log in steps, since it may be larger than the heap. The storage evicts what it cannot keep. */
     private void load(MemoryStorage storage, long lastIndex) throws IOException {
+        // One step is held beside what the storage keeps, so it must be small beside any heap.
+        long stepBytes = 4 * world.limits().raft().applyingBytesMax();
         while (storage.lastIndex() < lastIndex) {
-            List<Entry> next = log.wal().read(storage.lastIndex() + 1, lastIndex + 1, LOAD_STEP_BYTES);
+            List<Entry> next = log.wal().read(storage.lastIndex() + 1, lastIndex + 1, stepBytes);
             Check.that(!next.isEmpty(), "the log ends at %d, not at %d", storage.lastIndex(), lastIndex);
             storage.append(LogWriter.entriesOf(next));
         }

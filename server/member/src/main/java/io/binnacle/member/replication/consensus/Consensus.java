@@ -46,11 +46,7 @@ import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
 public final class Consensus implements Agent {
 
     /** Inbox capacity. Further requests are rejected with "too many requests". */
-    static final int INBOX_MAX = 1 << 16;
-    /** Maximum proposals per batch, which the log writer makes durable in one duty cycle. */
-    private static final int PROPOSALS_PER_TURN = 4096;
-    /** Maximum peer messages processed before checking for ticks again. */
-    private static final int MESSAGES_PER_TURN = 1024;
+    private static final int INBOX_MAX = 1 << 16;
 
     private final RaftNode raft;
     private final MemoryStorage log;
@@ -77,6 +73,8 @@ public final class Consensus implements Agent {
     private final LogFetches fetches;
     private final long timeoutNanos;
     private final long applyLagMax;
+    private final int turnMessages;
+    private final int turnProposals;
     private final boolean standsIn;
 
     private final Revocations revocations = new Revocations();
@@ -122,8 +120,9 @@ public final class Consensus implements Agent {
         this.apply = apply;
         this.pending = pending;
         var window = new ForwardWindow(pending, peers, clock, limits, setup.timing());
-        this.proposals = new ProposalQueue(raft, pending, transport, window, clock, setup.timing(), ends);
-        this.reads = new ReadBarriers(raft, clock, ends.counts(), setup.timing().requestTimeoutNanos());
+        this.proposals = new ProposalQueue(raft, pending, transport, window, clock, setup.timing(), limits, ends);
+        this.reads = new ReadBarriers(
+                raft, clock, ends.counts(), setup.timing().requestTimeoutNanos(), 2 * limits.waitingCalls());
         this.heartbeats = new HeartbeatWatch(clock, setup.timing().tickNanos(), ends.counts());
         this.fromPeers = fromPeers;
         this.filter = new MessageFilter(
@@ -149,6 +148,8 @@ public final class Consensus implements Agent {
         this.pace = new Pace(clock, setup.timing(), raft.id());
         this.timeoutNanos = setup.timing().requestTimeoutNanos();
         this.applyLagMax = limits.applyLag();
+        this.turnMessages = limits.turnMessages();
+        this.turnProposals = 4 * turnMessages;
         this.standsIn = health.standsIn();
         this.committed = raft.committed();
         publishLeadership();
@@ -395,7 +396,7 @@ public final class Consensus implements Agent {
     private int takeMessages() {
         departure.advance();
         int work = 0;
-        for (Message next = null; work < MESSAGES_PER_TURN && (next = fromPeers.nextMessage()) != null; work++) {
+        for (Message next = null; work < turnMessages && (next = fromPeers.nextMessage()) != null; work++) {
             leader.heard(next);
             fromPeers.gate().acquaintance().heard(next);
             if (departure.passes(next) && !changes().takeRefusal(next)) filter.step(next);
@@ -407,7 +408,7 @@ public final class Consensus implements Agent {
             transfers.ended(report.to(), report.delivered());
         }
         int proposed = 0; // proposals stay queued while there is no leader
-        while (proposed < PROPOSALS_PER_TURN && proposals.taken()) {
+        while (proposed < turnProposals && proposals.taken()) {
             Message next = fromPeers.nextProposal();
             if (next == null) break;
             if (filter.admitsProposal(next)) proposals.forwarded(next);
@@ -430,7 +431,7 @@ public final class Consensus implements Agent {
 
     private int takeInbox() {
         int work = 0;
-        for (Runnable task = null; work < PROPOSALS_PER_TURN && (task = inbox.poll()) != null; work++) task.run();
+        for (Runnable task = null; work < turnProposals && (task = inbox.poll()) != null; work++) task.run();
         proposals.propose();
         reads.request();
         return work;

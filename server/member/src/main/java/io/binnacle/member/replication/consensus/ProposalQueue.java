@@ -6,6 +6,7 @@ import io.binnacle.member.replication.applyloop.PendingCalls;
 import io.binnacle.member.replication.applyloop.Proposal;
 import io.binnacle.member.replication.applyloop.RequestEnds;
 import io.binnacle.member.replication.transport.Transport;
+import io.binnacle.member.replication.world.MemberLimits;
 import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.member.state.config.MemberSetup;
@@ -24,15 +25,13 @@ import java.util.List;
  */
 final class ProposalQueue {
 
-    /** Maximum proposals waiting for a leader; further ones are rejected. */
-    private static final int HELD_MAX = Consensus.INBOX_MAX;
-
     /**
      * Maximum entry data that a follower forwards in one turn, which the last entry may exceed. Its responses to
      * heartbeats travel behind it, and a leader that misses those steps down.
      */
-    private static final long FORWARD_BYTES_MAX = 1 << 20;
+    private final long forwardBytesMax;
 
+    private final int waitingMax;
     private final RaftNode raft;
     private final PendingCalls pending;
     private final Transport transport;
@@ -59,7 +58,10 @@ final class ProposalQueue {
             ForwardWindow window,
             Clock clock,
             MemberSetup.Timing timing,
+            MemberLimits limits,
             RequestEnds ends) {
+        this.forwardBytesMax = Math.max(1, limits.raft().messageBytesMax());
+        this.waitingMax = limits.waitingCalls();
         this.raft = raft;
         this.pending = pending;
         this.transport = transport;
@@ -73,7 +75,7 @@ final class ProposalQueue {
 
     void add(Proposal proposal) {
         pending.add(proposal);
-        if (waiting.size() < HELD_MAX) {
+        if (waiting.size() < waitingMax) {
             waiting.add(proposal);
         } else {
             refuse(proposal, Refusal.TOO_MANY_REQUESTS);
@@ -104,13 +106,13 @@ final class ProposalQueue {
     boolean taken() {
         long leader = raft.leader();
         if (leader == raft.id()) return !raft.handsOver();
-        return leader != NodeId.NONE && turnBytes < FORWARD_BYTES_MAX && transport.takesProposals(leader);
+        return leader != NodeId.NONE && turnBytes < forwardBytesMax && transport.takesProposals(leader);
     }
 
     /** Submits the queued proposals that are being accepted, and ends the turn. */
     void propose() {
         if (changes.size() > 0) changes.propose(clock.nanoTime());
-        if (!waiting.isEmpty() && taken()) submit(raft.leader() == raft.id() ? Long.MAX_VALUE : FORWARD_BYTES_MAX);
+        if (!waiting.isEmpty() && taken()) submit(raft.leader() == raft.id() ? Long.MAX_VALUE : forwardBytesMax);
         waited = !waiting.isEmpty();
         turnBytes = 0;
     }

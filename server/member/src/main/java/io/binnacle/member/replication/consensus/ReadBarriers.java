@@ -23,8 +23,6 @@ public final class ReadBarriers {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReadBarriers.class);
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-    /** Maximum waiting reads; further ones are rejected. */
-    private static final int WAITING_MAX = 1 << 17;
 
     private record Waiting(LinearizableRead reader, long deadlineNanos) {}
 
@@ -32,6 +30,7 @@ public final class ReadBarriers {
     private final Clock clock;
     private final MemberCounts counts;
     private final long timeoutNanos;
+    private final int waitingMax;
     /** Reads waiting for the next round. */
     private List<Waiting> gathering = new ArrayList<>();
     /** Reads in the current round, which none may join later; empty if no round is in flight. */
@@ -58,7 +57,8 @@ public final class ReadBarriers {
         }
     }
 
-    ReadBarriers(RaftNode raft, Clock clock, MemberCounts counts, long timeoutNanos) {
+    ReadBarriers(RaftNode raft, Clock clock, MemberCounts counts, long timeoutNanos, int waitingMax) {
+        this.waitingMax = waitingMax;
         this.raft = raft;
         this.clock = clock;
         this.counts = counts;
@@ -70,7 +70,7 @@ public final class ReadBarriers {
 
     /** Adds a reader to the next round. */
     public void add(LinearizableRead reader, long deadlineNanos) {
-        if (gathering.size() >= WAITING_MAX) {
+        if (gathering.size() >= waitingMax) {
             reader.refused(Refusal.TOO_MANY_REQUESTS);
         } else {
             gathering.add(new Waiting(reader, deadlineNanos));

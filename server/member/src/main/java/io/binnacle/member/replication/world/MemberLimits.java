@@ -18,6 +18,10 @@ import io.binnacle.raft.RaftLimits;
  * @param catchupBytes the log retained for a member receiving a snapshot is limited to this plus twice the database
  *     size; beyond that, another snapshot is faster and the transfer is aborted
  * @param indexBytes the most that the member's key index and that of a received database may take together
+ * @param turnMessages maximum peer messages that the core takes before it checks for ticks again. It takes four times
+ *     as many proposals, which the log writer makes durable in one duty cycle
+ * @param waitingCalls maximum proposals that wait for a leader; twice as many reads may wait for their round. Further
+ *     ones are rejected
  */
 public record MemberLimits(
         StoreLimits store,
@@ -28,7 +32,9 @@ public record MemberLimits(
         long forwardedBytes,
         long applyLag,
         long catchupBytes,
-        long indexBytes) {
+        long indexBytes,
+        int turnMessages,
+        int waitingCalls) {
 
     private static final long CATCHUP_BYTES = 1L << 30;
     private static final RaftLimits RAFT = RaftLimits.etcd().withInflightBytes(HeapShares.PROCESS.inflightBytes());
@@ -43,11 +49,14 @@ public record MemberLimits(
             HeapShares.PROCESS.peerBurstBytes(),
             5000,
             CATCHUP_BYTES,
-            HeapShares.PROCESS.indexBytes());
+            HeapShares.PROCESS.indexBytes(),
+            1024,
+            1 << 16);
 
     /** Checks that the limits allow progress. */
     public MemberLimits {
         Check.that(logBatches >= 4 && logBytes > 0 && applyLag > 0 && catchupBytes >= 0, "invalid member limits");
+        Check.that(turnMessages > 0 && waitingCalls > 0, "invalid member limits");
     }
 
     /** Allows 4 KiB a batch on average, and as much in the inbox. Uses the production limits for snapshots. */
@@ -61,6 +70,8 @@ public record MemberLimits(
                 logBatches * 4096L,
                 applyLag,
                 CATCHUP_BYTES,
-                HeapShares.PROCESS.indexBytes());
+                DEFAULT.indexBytes,
+                DEFAULT.turnMessages,
+                DEFAULT.waitingCalls);
     }
 }

@@ -18,7 +18,17 @@ class PublicationTest {
         RaftLimits oneEntryAtATime = new RaftLimits(1 << 20, 1, 1 << 20, 512, 1 << 20);
         MemberLimits wide = MemberLimits.DEFAULT;
         sim.limits = new MemberLimits(
-                wide.store(), oneEntryAtATime, 256, 1 << 20, 1 << 20, 1 << 20, 5000, 1 << 20, wide.indexBytes());
+                wide.store(),
+                oneEntryAtATime,
+                256,
+                1 << 20,
+                1 << 20,
+                1 << 20,
+                5000,
+                1 << 20,
+                wide.indexBytes(),
+                1024,
+                1024);
         MemberSetup alone = SimMember.setup(10_000);
         List<String> own = List.of(SimMember.PEER_URL);
         var founders = Map.of("m1", own, "m2", List.of("http://127.0.0.1:12004"));
