@@ -23,7 +23,6 @@ import io.binnacle.sim.client.Insistent;
 import io.binnacle.sim.client.Records;
 import io.binnacle.sim.client.Workload;
 import io.binnacle.sim.fault.Cluster;
-import io.binnacle.sim.fault.FaultKind;
 import io.binnacle.sim.fault.Faults;
 import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
@@ -401,8 +400,7 @@ final class Simulation implements Cluster.Owner {
         if (!cluster.belongs(life)) return;
         timeline.look(life);
         if (!endToEnd) timeline.steps().turned(life);
-        if (judgesFiles && !world.isCorrupted() && !faults.counts().containsKey(FaultKind.ROT))
-            timeline.files().look(life);
+        if (judgesFiles && !world.isCorrupted()) timeline.files().look(life);
         if (life.member().health().isReady() && starting.remove(life)) workload.visit(life.host());
         if (life.member().autopilot().count(Action.DISARM) > 0)
             workload.records().spaces.doubt();

@@ -7,9 +7,6 @@ import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.bolt.BoltException;
-import io.binnacle.bolt.BoltFile;
-import io.binnacle.bolt.BoltOptions;
-import io.binnacle.bolt.BoltSnapshot;
 import io.binnacle.io.ReadAhead;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.replication.applyloop.Published;
@@ -25,6 +22,7 @@ import io.binnacle.member.state.config.MemberSetup;
 import io.binnacle.mvcc.KvExecutor;
 import io.binnacle.raft.RaftLogger;
 import io.binnacle.sim.check.QuorumCheck;
+import io.binnacle.sim.fault.DatabaseDamage;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.Violation;
@@ -147,8 +145,10 @@ final class WholeState {
         QuorumCheck.judgeCount(host, member(host));
         SimDisk disk = host.disk().fork(new SplittableRandom(host.number()));
         LocalMember running = member(host);
+        List<String> faults = DatabaseDamage.faults(disk, _ -> {});
+        if (!faults.isEmpty())
+            throw new Violation(NAME, "the database of host " + host.number() + " is damaged: " + faults);
         try {
-            judgeFile(host, disk);
             LocalMember fresh = open(host, disk, running.setup());
             String difference = difference(known(running), known(fresh));
             fresh.close();
@@ -182,18 +182,6 @@ final class WholeState {
                 RemoteCluster.NONE,
                 MemberLimits.DEFAULT);
         return new MemberStart(setup, alone).start();
-    }
-
-    private static void judgeFile(Host host, SimDisk disk) {
-        try (BoltFile file =
-                BoltFile.open(disk, Host.DATABASE, BoltOptions.defaults().withReadOnly(true))) {
-            BoltSnapshot snapshot = file.snapshot();
-            List<String> faults = file.check(snapshot);
-            snapshot.close();
-            if (!faults.isEmpty()) {
-                throw new Violation(NAME, "the database of host " + host.number() + " is damaged: " + faults);
-            }
-        }
     }
 
     /** A member's in-memory state, by name. */

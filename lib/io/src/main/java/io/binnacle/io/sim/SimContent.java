@@ -66,18 +66,13 @@ final class SimContent {
         return length;
     }
 
-    int read(long position, byte[] target, int offset, int wanted) {
-        int total = (int) Math.max(0, Math.min(wanted, length - position));
+    int read(long position, ByteBuffer target) {
+        int total = (int) Math.max(0, Math.min(target.remaining(), length - position));
         for (int done = 0; done < total; ) {
             long at = position + done;
             int within = (int) (at % SECTOR);
             int piece = Math.min(SECTOR - within, total - done);
-            byte[] sector = visible.get(at / SECTOR);
-            if (sector == null) {
-                Arrays.fill(target, offset + done, offset + done + piece, (byte) 0);
-            } else {
-                System.arraycopy(sector, within, target, offset + done, piece);
-            }
+            target.put(visible.getOrDefault(at / SECTOR, ZEROS), within, piece);
             done += piece;
         }
         return total;
@@ -88,9 +83,9 @@ final class SimContent {
         boolean page = wanted == PAGE && position % PAGE == 0;
         ByteBuffer known = page ? pages.get(position / PAGE) : null;
         if (known != null) return known;
-        byte[] bytes = new byte[wanted];
-        read(position, bytes, 0, wanted);
-        ByteBuffer block = ByteBuffer.wrap(bytes).asReadOnlyBuffer().order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer bytes = ByteBuffer.allocate(wanted);
+        read(position, bytes);
+        ByteBuffer block = bytes.clear().asReadOnlyBuffer().order(ByteOrder.LITTLE_ENDIAN);
         if (page) pages.put(position / PAGE, block);
         return block;
     }

@@ -33,7 +33,7 @@ public final class SimDisk implements Disk {
     private long operations;
     private long filesCreated;
     private long generation;
-    private boolean off;
+    private volatile boolean off;
 
     /** Creates an empty disk that uses {@code random} for random choices. */
     public SimDisk(RandomGenerator random) {
@@ -69,7 +69,7 @@ public final class SimDisk implements Disk {
     }
 
     /** Whether the machine is still down after a {@link DiskFault.PowerLoss}, so that nothing can run on it. */
-    public synchronized boolean isOff() {
+    public boolean isOff() {
         return off;
     }
 
@@ -110,11 +110,14 @@ public final class SimDisk implements Disk {
         return fork;
     }
 
-    /** A disk with only a copy of one file, at this name in its root. Meets no fault, and counts no operation. */
-    public synchronized SimDisk forkOf(Path file, String name) throws IOException {
-        SimDisk fork = new SimDisk(new SplittableRandom(1));
-        fork.root.entries.put(name, new SimNode(content(file, "copy").copy()));
-        return fork;
+    /**
+     * A disk that shows one file at this name in its root, to a reader that ends before this disk is used again. It
+     * meets no lock and no fault of this disk, and counts as no operation.
+     */
+    public synchronized SimDisk viewOf(Path file, String name) throws IOException {
+        SimDisk view = new SimDisk(new SplittableRandom(1));
+        view.root.entries.put(name, new SimNode(content(file, "view")));
+        return view;
     }
 
     /** Gives every file a new time of creation, as if they had been copied here one by one. */

@@ -50,10 +50,7 @@ final class SimFile implements DiskFile {
         synchronized (disk) {
             usable(false);
             disk.meet(DiskOperation.Kind.READ, path, position, target.remaining());
-            byte[] bytes = new byte[(int) Math.max(0, Math.min(target.remaining(), content.length() - position))];
-            int read = content.read(position, bytes, 0, bytes.length);
-            target.put(bytes);
-            return read;
+            return content.read(position, target);
         }
     }
 

@@ -8,25 +8,21 @@ import io.binnacle.backend.RevisionKey;
 import io.binnacle.base.Bytes;
 import io.binnacle.bolt.BoltBucket;
 import io.binnacle.bolt.BoltCursor;
-import io.binnacle.bolt.BoltException;
-import io.binnacle.bolt.BoltFile;
-import io.binnacle.bolt.BoltOptions;
 import io.binnacle.bolt.BoltSnapshot;
 import io.binnacle.member.replication.applyloop.Published;
 import io.binnacle.member.state.commands.Lease;
 import io.binnacle.mvcc.StoredKeys;
-import io.binnacle.sim.world.Host;
+import io.binnacle.sim.fault.DatabaseDamage;
 import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.Violation;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads each state of a database file that a member has committed, as a start after a crash would find it. It must be a
@@ -50,7 +46,7 @@ public final class FileCheck {
 
     /** Inspects a member after a turn. */
     public void look(Life life) {
-        if (life.member().health().standsIn()) return;
+        if (life.member().health().standsIn() || life.host().flipped) return;
         Seen seen = lives.computeIfAbsent(life, _ -> new Seen());
         Published now = life.member().published();
         Backend backend = life.member().database().backend();
@@ -63,15 +59,8 @@ public final class FileCheck {
         if (backend.fileStates() == seen.fileStates) return;
         seen.fileStates = backend.fileStates();
 
-        var options = BoltOptions.defaults().withReadOnly(true);
-        try (BoltFile file = BoltFile.open(life.host().disk().forkOf(Host.DATABASE, "db"), Path.of("/db"), options);
-                BoltSnapshot state = file.snapshot()) {
-            List<String> faults = file.check(state);
-            if (!faults.isEmpty()) throw violation(life, "is damaged: " + faults);
-            judge(life, state);
-        } catch (BoltException | IOException unreadable) {
-            throw violation(life, "cannot be read: " + unreadable.getMessage());
-        }
+        List<String> faults = DatabaseDamage.faults(life.host().disk(), state -> judge(life, state));
+        if (!faults.isEmpty()) throw violation(life, "is damaged: " + faults);
     }
 
     private static List<Object> inMemory(Published now) {
@@ -90,47 +79,59 @@ public final class FileCheck {
     }
 
     private void judge(Life life, BoltSnapshot state) {
-        Map<Bytes, Bytes> meta = read(state, Bucket.META);
-        Bytes scheduled = meta.get(StoredKeys.SCHEDULED);
+        Bytes scheduled = get(state, Bucket.META, StoredKeys.SCHEDULED);
         long compacted = scheduled == null ? 0 : Math.max(0, RevisionKey.main(scheduled));
         long revision = Math.max(1, compacted);
         long sum = 0;
         Map<Bytes, Integer> live = new HashMap<>();
-        for (var record : read(state, Bucket.KEY).entrySet()) {
-            for (; revision < RevisionKey.main(record.getKey()); revision++) judge(life, revision, sum);
+        for (var record : read(state, Bucket.KEY)) {
+            for (long main = RevisionKey.main(record.getKey()); revision < main; revision++) judge(life, revision, sum);
             Bytes pair = record.getValue();
-            int hash = RevisionKey.isTombstone(record.getKey()) ? 0 : pair.hashCode();
+            int hash = RevisionKey.isTombstone(record.getKey()) ? 0 : hash(pair);
             Integer before = live.put(KeyValue.decode(pair).key(), hash);
             sum += (long) hash - (before == null ? 0 : before);
         }
         judge(life, revision, sum);
 
-        long index = MetaKeys.number(meta.get(MetaKeys.CONSISTENT_INDEX));
+        long index = MetaKeys.number(get(state, Bucket.META, MetaKeys.CONSISTENT_INDEX));
         List<Object> known = byIndex.get(index);
         if (known == null || life.member().database().backend().consistentTerm() <= 1) return;
         Set<Long> leases = new HashSet<>();
-        for (Bytes id : read(state, Bucket.LEASE).keySet()) leases.add(id.longAt(0));
+        for (var lease : read(state, Bucket.LEASE)) leases.add(lease.getKey().longAt(0));
         List<Object> stored = new ArrayList<>(List.of(revision, compacted, leases));
-        stored.add(MetaKeys.number(read(state, Bucket.AUTH).get(Bytes.utf8("authRevision"))));
+        stored.add(MetaKeys.number(get(state, Bucket.AUTH, Bytes.utf8("authRevision"))));
         for (Bucket bucket : List.of(Bucket.ALARM, Bucket.MEMBERS, Bucket.MEMBERS_REMOVED))
             stored.add(read(state, bucket).size());
-        stored.addAll(read(state, Bucket.AUTH_USERS).values());
-        stored.addAll(read(state, Bucket.AUTH_ROLES).values());
+        for (Bucket bucket : List.of(Bucket.AUTH_USERS, Bucket.AUTH_ROLES))
+            read(state, bucket).forEach(record -> stored.add(record.getValue()));
         if (!stored.equals(known))
             throw violation(life, "has " + stored + " at entry " + index + ", which led to " + known);
     }
 
     private void judge(Life life, long revision, long sum) {
-        if (sums.computeIfAbsent(revision, _ -> sum) != sum)
+        Long earlier = sums.putIfAbsent(revision, sum);
+        if (earlier != null && earlier != sum)
             throw violation(life, "has other keys at revision " + revision + " than an earlier file");
     }
 
-    private static Map<Bytes, Bytes> read(BoltSnapshot state, Bucket name) {
-        Map<Bytes, Bytes> pairs = new LinkedHashMap<>();
+    private static int hash(Bytes pair) {
+        CRC32C sum = new CRC32C();
+        sum.update(pair.array(), pair.offset(), pair.length());
+        return (int) sum.getValue();
+    }
+
+    private static @Nullable Bytes get(BoltSnapshot state, Bucket name, Bytes key) {
+        BoltBucket bucket = state.bucket(name.bucketName());
+        return bucket == null ? null : bucket.get(key);
+    }
+
+    private static List<Map.Entry<Bytes, Bytes>> read(BoltSnapshot state, Bucket name) {
+        List<Map.Entry<Bytes, Bytes>> pairs = new ArrayList<>();
         BoltBucket bucket = state.bucket(name.bucketName());
         if (bucket == null) return pairs;
         BoltCursor cursor = bucket.cursor();
-        for (boolean more = cursor.first(); more; more = cursor.next()) pairs.put(cursor.key(), cursor.value());
+        for (boolean more = cursor.first(); more; more = cursor.next())
+            pairs.add(Map.entry(cursor.key(), cursor.value()));
         return pairs;
     }
 

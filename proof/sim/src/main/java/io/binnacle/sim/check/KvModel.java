@@ -15,6 +15,7 @@ import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
+import io.binnacle.sim.client.KeyRange;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -264,15 +265,9 @@ final class KvModel {
         };
     }
 
-    /**
-     * The part of a state within a range. As in requests, an empty end means a single key, and an end of one zero byte
-     * means all keys from the start key on.
-     */
+    /** The part of a state within a range. */
     static <V> NavigableMap<String, V> within(NavigableMap<String, V> state, ByteString key, ByteString rangeEnd) {
-        String from = KvHistory.name(key);
-        if (rangeEnd.isEmpty()) return state.subMap(from, true, from, true);
-        if (rangeEnd.size() == 1 && rangeEnd.byteAt(0) == 0) return state.tailMap(from, true);
-        String to = KvHistory.name(rangeEnd);
-        return from.compareTo(to) >= 0 ? new TreeMap<>() : state.subMap(from, true, to, false);
+        KeyRange range = KeyRange.of(key, rangeEnd);
+        return range.isEmpty() ? new TreeMap<>() : state.subMap(range.from(), true, range.to(), false);
     }
 }

@@ -10,11 +10,11 @@ import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.rpc.Status;
+import io.binnacle.sim.client.KeyRange;
 import io.binnacle.sim.client.LeaseFact;
 import io.binnacle.sim.client.Operation;
 import io.binnacle.sim.world.Violation;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +43,7 @@ final class Refusals {
     private static final String BAD_TOKEN = "etcdserver: invalid auth token";
     private static final String STREAM_SORT = "RangeStream does not support custom sort orders";
     private static final String STREAM_FILTER = "RangeStream does not support revision filters";
+    private static final ByteString OPEN_END = ByteString.copyFromUtf8("\0");
     private static final int OPS_MAX = 128;
 
     private Refusals() {}
@@ -135,9 +136,8 @@ final class Refusals {
     private static boolean changes(Message request, ByteString key) {
         if (!(request instanceof DeleteRangeRequest delete))
             return request instanceof PutRequest put && put.getKey().equals(key);
-        Comparator<ByteString> order = ByteString.unsignedLexicographicalComparator();
-        if (delete.getRangeEnd().isEmpty()) return delete.getKey().equals(key);
-        return order.compare(delete.getKey(), key) <= 0 && order.compare(key, delete.getRangeEnd()) < 0;
+        KeyRange range = KeyRange.of(delete.getKey(), delete.getRangeEnd());
+        return !delete.getRangeEnd().equals(OPEN_END) && range.holds(KvHistory.name(key));
     }
 
     /**

@@ -50,7 +50,6 @@ public final class RightsCheck {
     private final Map<Integer, TreeMap<Long, Long>> ofHosts = new HashMap<>();
 
     private List<KvCheck.LeaseEnd> leaseEnds = List.of();
-    private final Map<Integer, Long> latest = new HashMap<>();
     private final Map<ByteString, String> passwords = new HashMap<>();
 
     /** Enabling is the only change that keeps the revision. */
@@ -61,9 +60,9 @@ public final class RightsCheck {
     /** Sees what a member has published. */
     public void look(int host, AuthView view, long revision, long nanos) {
         long order = order(view);
-        if (latest.getOrDefault(host, 0L) == order) return;
-        latest.put(host, order);
-        ofHosts.computeIfAbsent(host, _ -> new TreeMap<>()).put(nanos, order);
+        TreeMap<Long, Long> its = ofHosts.computeIfAbsent(host, _ -> new TreeMap<>());
+        if (!its.isEmpty() && its.lastEntry().getValue() == order) return;
+        its.put(nanos, order);
         states.computeIfAbsent(order, _ -> new Seen(view, model(view), nanos, revision));
     }
 
@@ -226,7 +225,6 @@ public final class RightsCheck {
 
     /** The keys that a lease had just before a call's revision, and still had after it unless the call has ended it. */
     private Stream<ByteString> keys(long lease, Operation call, KvHistory history) {
-
         long revision = Math.clamp(Records.revision(call), 1, history.revision());
         boolean ends = call.request() instanceof LeaseRevokeRequest
                 && leaseEnds.contains(new KvCheck.LeaseEnd(lease, revision));

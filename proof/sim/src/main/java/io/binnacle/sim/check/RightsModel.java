@@ -6,6 +6,7 @@ import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleRevokePermissionRequest;
 import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
+import io.binnacle.sim.client.KeyRange;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +26,6 @@ record RightsModel(Set<RightsModel.Fact> facts) {
     static final String OTHER_PASSWORD = "?";
 
     private static final String ROOT = "root";
-    private static final String BEYOND_ALL_KEYS = "\uffff";
 
     /** What a request of the Auth service names. Its messages have different words for the same things. */
     record Asked(String method, String user, String role, String password, Permission right) {
@@ -73,26 +73,22 @@ record RightsModel(Set<RightsModel.Fact> facts) {
     /** Whether a user's roles cover a range; {@code doubt} for an empty one, which etcd decides by accident. */
     boolean covers(String user, Permission.Type type, ByteString key, ByteString end, boolean doubt) {
         if (isEmpty(key, end)) return doubt;
-        String from = KvHistory.name(key);
+        KeyRange asked = KeyRange.of(key, end);
+        String from = asked.from();
         for (String before = null; !from.equals(before); ) {
             before = from;
             for (Fact fact : facts) {
                 if (!(fact.detail instanceof Permission right) || !has(user, fact.role)) continue;
                 boolean fits = right.getPermType() == type || right.getPermType() == Permission.Type.READWRITE;
-                String to = end(right.getKey(), right.getRangeEnd());
-                if (fits && KvHistory.name(right.getKey()).compareTo(from) <= 0 && from.compareTo(to) < 0) from = to;
+                KeyRange granted = KeyRange.of(right.getKey(), right.getRangeEnd());
+                if (fits && granted.holds(from)) from = granted.to();
             }
         }
-        return from.compareTo(end(key, end)) >= 0;
+        return !asked.holds(from);
     }
 
     private static boolean isEmpty(ByteString key, ByteString end) {
-        return key.isEmpty() || KvHistory.name(key).compareTo(end(key, end)) >= 0;
-    }
-
-    private static String end(ByteString key, ByteString end) {
-        if (end.isEmpty()) return KvHistory.name(key) + "\0";
-        return KvHistory.name(end).equals("\0") ? BEYOND_ALL_KEYS : KvHistory.name(end);
+        return key.isEmpty() || KeyRange.of(key, end).isEmpty();
     }
 
     /** Whether this state accepts a request, if its caller may send it. */

@@ -78,9 +78,9 @@ public final class Timeline {
 
     /** Sees a member's revisions. */
     public void look(Life life) {
-        revision = Math.max(revision, life.member().published().kv().revision());
-        retention.look(life);
         Published now = life.member().published();
+        revision = Math.max(revision, now.kv().revision());
+        retention.look(life);
         rights.look(life.host().number(), now.auth(), now.kv().revision(), world.now());
     }
 

@@ -1,8 +1,8 @@
 package io.binnacle.sim.check;
 
-import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest.FilterType;
 import io.binnacle.api.mvccpb.Event;
+import io.binnacle.sim.client.KeyRange;
 import io.binnacle.sim.client.WatchLog;
 import io.binnacle.sim.world.Violation;
 import java.util.List;
@@ -19,6 +19,7 @@ final class WatchCheck {
 
     private final KvHistory history;
     private final WatchLog log;
+    private final KeyRange range;
     /** The next expected change, as a revision and a position within it. All earlier changes have been received. */
     private long revision;
 
@@ -29,6 +30,7 @@ final class WatchCheck {
     private WatchCheck(KvHistory history, WatchLog log) {
         this.history = history;
         this.log = log;
+        this.range = KeyRange.of(log.request().getKey(), log.request().getRangeEnd());
         this.revision = log.fromRevision();
     }
 
@@ -125,11 +127,7 @@ final class WatchCheck {
     private boolean wants(Event event) {
         FilterType filter = event.getType() == Event.EventType.PUT ? FilterType.NOPUT : FilterType.NODELETE;
         if (log.request().getFiltersList().contains(filter)) return false;
-        String key = KvHistory.name(event.getKv().getKey());
-        ByteString end = log.request().getRangeEnd();
-        if (end.isEmpty()) return key.equals(KvHistory.name(log.request().getKey()));
-        if (key.compareTo(KvHistory.name(log.request().getKey())) < 0) return false;
-        return (end.size() == 1 && end.byteAt(0) == 0) || key.compareTo(KvHistory.name(end)) < 0;
+        return range.holds(KvHistory.name(event.getKv().getKey()));
     }
 
     private void wrong(String what, @Nullable Event expected) {

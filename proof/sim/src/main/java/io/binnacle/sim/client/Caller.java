@@ -12,7 +12,6 @@ import io.binnacle.sim.world.Replies;
 import io.binnacle.sim.world.User;
 import io.binnacle.sim.world.Violation;
 import io.binnacle.sim.world.World;
-import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -24,21 +23,26 @@ public record Caller(World world) {
     /** Calls a method. The callback runs exactly once, at the latest when the timeout expires. */
     public <Q extends Message, T extends Message> void unary(
             Host host, ClientLink link, Method<Q, T> method, Q request, long timeoutNanos, Consumer<Answer<T>> then) {
-        ByteArrayOutputStream whole = new ByteArrayOutputStream();
-        List<T> merged = new ArrayList<>();
+        List<T> parts = new ArrayList<>();
         ToLongFunction<Bytes> each = message -> {
-            whole.writeBytes(message.toByteArray()); // concatenated messages parse as one merged message
-            merged.add(Replies.parse(Bytes.of(whole.toByteArray()), method.replies()));
+            parts.add(Replies.parse(message, method.replies()));
             return 0;
         };
         stream(host, link, method.path(), request, timeoutNanos, each, status -> {
-            if (status.ok() && merged.isEmpty()) {
+            if (status.ok() && parts.isEmpty()) {
                 throw new Violation(
                         "answers",
                         "host " + host.number() + " completed " + method.path() + " with OK but sent no response");
             }
-            then.accept(status.ok() ? new Answer.Answered<>(merged.getLast()) : new Answer.Failed<>(status));
+            then.accept(status.ok() ? new Answer.Answered<>(merged(parts, method)) : new Answer.Failed<>(status));
         });
+    }
+
+    private static <T extends Message> T merged(List<T> parts, Method<?, T> method) {
+        if (parts.size() == 1) return parts.getFirst();
+        Message.Builder whole = parts.getFirst().newBuilderForType();
+        parts.forEach(whole::mergeFrom);
+        return Replies.parse(Bytes.of(whole.build().toByteArray()), method.replies());
     }
 
     /** Like {@link #unary}, but hands each message to a function that acts as {@link Replies#message}. */

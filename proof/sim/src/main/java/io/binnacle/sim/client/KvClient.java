@@ -26,7 +26,6 @@ final class KvClient extends Client {
         super(workload, "kv-client", TIMEOUT_NANOS_MAX);
         this.pace = pace;
         this.onlyReads = onlyReads;
-
         this.at = random.nextInt(16);
     }
 

@@ -12,7 +12,8 @@ import java.util.SplittableRandom;
 /** The records of all clients. */
 public final class Records {
 
-    private static final long NO_SUCH_LEASE = 7;
+    /** The id of no lease and no member. */
+    static final long NOBODYS_ID = 7;
 
     /** Operations on keys, in the order in which they were sent. */
     public final List<Operation> operations = new ArrayList<>();
@@ -22,7 +23,7 @@ public final class Records {
 
     /** The observations of leases, in the order they were made. */
     public final List<LeaseFact> leases =
-            new ArrayList<>(List.of(new LeaseFact.Gone(NO_SUCH_LEASE, 0, "nobody grants it")));
+            new ArrayList<>(List.of(new LeaseFact.Gone(NOBODYS_ID, 0, "nobody grants it")));
 
     /** Member responses that list the keys of leases. */
     public final List<LeaseTimeToLiveResponse> leaseKeys = new ArrayList<>();
@@ -37,7 +38,7 @@ public final class Records {
     public final SpaceLog spaces = new SpaceLog();
 
     /** The ids of all leases that were granted, and first one that never is. */
-    final List<Long> granted = new ArrayList<>(List.of(NO_SUCH_LEASE));
+    final List<Long> granted = new ArrayList<>(List.of(NOBODYS_ID));
 
     private final List<Long> liveLeases = new ArrayList<>();
     private long seenRevision = 1;

@@ -84,7 +84,7 @@ public final class Requests {
                 for (int left = random.nextInt(field.getJavaType() == FieldDescriptor.JavaType.ENUM ? 2 : 4);
                         left > 0;
                         left--) message.addRepeatedField(field, value(message, field, depth));
-            } else if (field.getContainingOneof() == null && !message.hasField(field) && sets(field)) {
+            } else if (field.getContainingOneof() == null && sets(field) && !message.hasField(field)) {
                 message.setField(field, value(message, field, depth));
             }
         }
@@ -115,6 +115,7 @@ public final class Requests {
             case "ignore_value", "ignore_lease" -> percent / 3; // these refuse a whole transaction
             case "range_end" -> field.getFullName().contains("Delete") ? percent / 2 : percent + 30;
             case "permType", "result", "start_revision", "lease" -> percent + 20;
+            case "ID", "action", "alarm" -> percent + 50;
             default -> percent;
         };
     }
@@ -143,7 +144,8 @@ public final class Requests {
             case "revision" -> oneIn(40) ? -1 : revision();
             case "lease" -> records.someLease(random);
             case "limit", "version", "watch_id" -> random.nextLong(type.startsWith("Watch") ? 0 : -1, 7);
-
+            case "ID" -> Records.NOBODYS_ID;
+            case "peerURLs" -> oneIn(8) ? "no URL" : "http://10.0.0." + random.nextInt(8) + ":2380";
             case "password" -> oneIn(3) ? pick(PASSWORDS, random) : PASSWORDS.getFirst();
             case "hashedPassword" -> "aGFzaA==";
             case "name", "user", "role" -> {

@@ -16,7 +16,6 @@ import io.binnacle.sim.world.ClientLink;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Replies;
 import io.binnacle.sim.world.Violation;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -214,10 +213,7 @@ final class WatchClient extends Client {
 
         private void answered(Asked one, WatchResponse response) {
             WatchCreateRequest request = one.request();
-            String end = request.getRangeEnd().toString(StandardCharsets.ISO_8859_1);
-            boolean empty = !end.isEmpty()
-                    && !end.equals("\0")
-                    && end.compareTo(request.getKey().toString(StandardCharsets.ISO_8859_1)) <= 0;
+            boolean empty = KeyRange.of(request.getKey(), request.getRangeEnd()).isEmpty();
             boolean invalid = empty || request.getStartRevision() < 0;
             boolean twice = request.getWatchId() != 0 && taken.containsKey(request.getWatchId());
             if (response.getCanceled() && invalid) {

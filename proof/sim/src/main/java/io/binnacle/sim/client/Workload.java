@@ -61,7 +61,6 @@ public final class Workload {
     /** Starts all clients. */
     public void start() {
         SplittableRandom random = world.stream("workload");
-
         long pauseNanosMax =
                 lean ? (random.nextInt(6) == 0 ? 150_000_000L : 600_000_000L) : 80_000_000L << random.nextInt(4);
         Pace steady = Pace.steady(pauseNanosMax);
@@ -89,6 +88,7 @@ public final class Workload {
         if (first && world.stream("users").nextInt(lean ? 5 : 3) == 0) startGuests(steady, random);
         if (fillsUp) new SpaceClient(this).next();
         new AdminClient(this).next();
+        if (some(1, random) > 0) new MistakenClient(this).next();
         visitor = new KvClient(this, steady, false);
         watching = random.nextBoolean() ? new WatchClient(this, null, 0) : null;
     }

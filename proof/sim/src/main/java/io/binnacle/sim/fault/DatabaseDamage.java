@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
-/** Damages a member's database file. */
+/** Damages a member's database file, and finds damage in it. */
 public final class DatabaseDamage {
 
     private static final int PAGE_BYTES = 4096;
@@ -31,10 +33,10 @@ public final class DatabaseDamage {
                 long position = page * PAGE_BYTES + random.nextInt(1 + random.nextInt(PAGE_BYTES));
                 int bit = random.nextInt(Byte.SIZE);
                 SimDisk copy = host.image();
-                copy.processCrash();
                 copy.flipBit(Host.DATABASE, position, bit);
-                if (isWellFormed(copy)) continue;
+                if (faults(copy, _ -> {}).isEmpty()) continue;
                 host.disk().flipBit(Host.DATABASE, position, bit);
+                host.flipped = true;
                 return true;
             }
             return false;
@@ -47,13 +49,16 @@ public final class DatabaseDamage {
         return host.isReady() && !host.member().health().state().isDamaged();
     }
 
-    private static boolean isWellFormed(SimDisk disk) {
-        try (BoltFile file = BoltFile.open(
-                        disk, Host.DATABASE, BoltOptions.defaults().withReadOnly(true));
-                BoltSnapshot snapshot = file.snapshot()) {
-            return file.check(snapshot).isEmpty();
-        } catch (BoltException unreadable) {
-            return false;
+    /** What is wrong with the database file on a disk, which a member may have open. */
+    public static List<String> faults(SimDisk disk, Consumer<BoltSnapshot> ifSound) {
+        var options = BoltOptions.defaults().withReadOnly(true);
+        try (BoltFile file = BoltFile.open(disk.viewOf(Host.DATABASE, "db"), Path.of("/db"), options);
+                BoltSnapshot state = file.snapshot()) {
+            List<String> faults = file.check(state);
+            if (faults.isEmpty()) ifSound.accept(state);
+            return faults;
+        } catch (BoltException | IOException unreadable) {
+            return List.of("it cannot be read: " + unreadable.getMessage());
         }
     }
 

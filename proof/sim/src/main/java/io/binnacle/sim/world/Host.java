@@ -67,6 +67,9 @@ public final class Host {
     /** Whether later processes run etcd's check of all keys. */
     public boolean checksKeys = true;
 
+    /** Whether a fault has ever damaged a page of its database. */
+    public boolean flipped;
+
     /** Whether a page has been damaged under its member, so that a request may have failed with an internal error. */
     public boolean rotten;
 
