@@ -5,19 +5,17 @@ import org.jspecify.annotations.Nullable;
 /** The type of an entry's data. The numbers match raftpb.EntryType. */
 public enum EntryType {
     /** An opaque command, or the empty entry that starts a new leader's term. */
-    NORMAL(0, "EntryNormal"),
+    NORMAL(0),
     /** An encoded {@link io.binnacle.raft.confchange.ConfChange}. */
-    CONF_CHANGE(1, "EntryConfChange"),
+    CONF_CHANGE(1),
     /** An encoded {@link io.binnacle.raft.confchange.ConfChangeV2}. */
-    CONF_CHANGE_V2(2, "EntryConfChangeV2");
+    CONF_CHANGE_V2(2);
 
     private static final EntryType[] BY_NUMBER = values(); // declared in numeric order, without gaps
     private final int number;
-    private final String label;
 
-    EntryType(int number, String label) {
+    EntryType(int number) {
         this.number = number;
-        this.label = label;
     }
 
     /** The type with this wire number, or null if unknown. */
@@ -28,10 +26,5 @@ public enum EntryType {
     /** The wire number. */
     public int number() {
         return number;
-    }
-
-    /** The name in logs. */
-    public String label() {
-        return label;
     }
 }

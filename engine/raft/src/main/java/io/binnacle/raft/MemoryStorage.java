@@ -24,11 +24,6 @@ public final class MemoryStorage implements Storage {
     @FunctionalInterface
     public interface Fetcher {
 
-        /** For a storage that never evicts. */
-        Fetcher NONE = (low, high, maxBytes) -> {
-            throw new IllegalStateException("entries " + low + ".." + high + " are not in memory");
-        };
-
         /**
          * Starts reading [low, high), up to a limit of encoded bytes but at least one entry. On completion,
          * {@link MemoryStorage#supply} or {@link MemoryStorage#fetchFailed} is called on the consensus thread, followed
@@ -299,10 +294,6 @@ public final class MemoryStorage implements Storage {
     /** The index of the first in-memory entry. Earlier entries, back to {@link #firstIndex}, must be fetched. */
     public long firstInMemory() {
         return memoryFirst;
-    }
-
-    public int entriesInMemory() {
-        return end - start;
     }
 
     /** The total encoded bytes of all entries ever appended, including those since discarded. */

@@ -30,4 +30,8 @@ public interface RaftLogger {
 
     /** Logs one line, given without a trailing newline. */
     void log(Level level, String line);
+
+    default void info(String line) {
+        if (takes(Level.INFO)) log(Level.INFO, line);
+    }
 }

@@ -64,7 +64,7 @@ final class MemoryStorageTest {
                     }
                     default -> check(log, all, base, random);
                 }
-                assertThat(log.entriesInMemory()).isLessThanOrEqualTo(5);
+                assertThat(log.lastIndex() - log.firstInMemory() + 1).isLessThanOrEqualTo(5);
                 assertThat(log.firstIndex()).isEqualTo(base + 1);
             }
         }

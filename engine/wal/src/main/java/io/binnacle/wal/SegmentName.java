@@ -1,7 +1,8 @@
 package io.binnacle.wal;
 
-import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +22,7 @@ record SegmentName(long sequence, long index) {
     }
 
     static String hex(long number) {
-        String digits = Long.toHexString(number);
-        return "0".repeat(HEX - digits.length()) + digits;
+        return HexFormat.of().toHexDigits(number);
     }
 
     /** The parsed name, or null for any other file. */
@@ -40,11 +40,6 @@ record SegmentName(long sequence, long index) {
 
     /** Extracts the segments from a sorted directory listing. */
     static List<SegmentName> among(List<String> names) {
-        List<SegmentName> segments = new ArrayList<>();
-        for (String name : names) {
-            SegmentName segment = parse(name);
-            if (segment != null) segments.add(segment);
-        }
-        return segments;
+        return names.stream().map(SegmentName::parse).filter(Objects::nonNull).toList();
     }
 }

@@ -66,9 +66,7 @@ public final class SegmentPipeline implements Agent {
         DiskFile file = disk.open(path, Disk.Open.CREATE_OR_TRUNCATE);
         boolean whole = false;
         try {
-            if (!file.tryLock(DiskFile.Lock.OFD_EXCLUSIVE)) {
-                throw new WalException(WalException.Kind.LOCKED, "lock " + path + ": held by another process");
-            }
+            if (!file.tryLock(DiskFile.Lock.OFD_EXCLUSIVE)) throw WalException.locked(path);
             file.allocate(config.segmentBytes());
             file.datasync();
             whole = true;

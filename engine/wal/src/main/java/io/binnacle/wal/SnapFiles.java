@@ -7,9 +7,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Crc32c;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
-import io.binnacle.io.DiskFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +18,7 @@ import java.util.List;
  * checksummed Raft snapshot. Keeps no state besides the directory. One thread writes at a time, while others may delete
  * old files.
  */
-public final class SnapFiles {
+public record SnapFiles(Disk disk, Path directory) {
 
     /** Thrown for an incomplete or corrupt snapshot file. The message names the file and the problem. */
     public static final class Damaged extends IOException {
@@ -32,16 +30,6 @@ public final class SnapFiles {
     }
 
     private static final String SUFFIX = ".snap";
-    private static final int HEX = 16;
-
-    private final Disk disk;
-    private final Path directory;
-
-    /** The files in a member's {@code snap} directory. */
-    public SnapFiles(Disk disk, Path directory) {
-        this.disk = disk;
-        this.directory = directory;
-    }
 
     public static String name(long term, long index) {
         return SegmentName.hex(term) + "-" + SegmentName.hex(index) + SUFFIX;
@@ -84,12 +72,7 @@ public final class SnapFiles {
      */
     public Snapshot read(String name) throws IOException {
         Path path = directory.resolve(name);
-        Bytes content;
-        try (DiskFile file = disk.open(path, Disk.Open.READ)) {
-            ByteBuffer buffer = ByteBuffer.allocate(Math.toIntExact(file.size()));
-            file.read(0, buffer);
-            content = Bytes.copyOf(buffer.flip());
-        }
+        Bytes content = disk.read(path, Integer.MAX_VALUE);
         if (content.isEmpty()) throw new Damaged("snap: empty snapshot: " + path);
         try {
             SnapFile file = SnapFile.decode(content);
@@ -126,31 +109,18 @@ public final class SnapFiles {
         for (String suffix : List.of(SUFFIX, DataLayout.RECEIVED_SUFFIX)) {
             List<String> names = endingIn(suffix);
             for (String name : names.subList(0, Math.max(0, names.size() - max))) {
-                boolean awaited = !suffix.equals(SUFFIX) && name.compareTo(databaseName(appliedIndex)) > 0;
+                boolean awaited = !suffix.equals(SUFFIX) && name.compareTo(DataLayout.receivedName(appliedIndex)) > 0;
                 if (!awaited && delete(name)) deleted.add(name);
             }
         }
         return deleted;
     }
 
-    /** The name of a database received with a snapshot at an index. */
-    public static String databaseName(long index) {
-        return SegmentName.hex(index) + DataLayout.RECEIVED_SUFFIX;
-    }
-
     /** Deletes received databases below an index, since no restart can need them. */
     public void deleteDatabasesBelow(long index) throws IOException {
-        for (String name : disk.list(directory)) {
-            if (name.length() != HEX + DataLayout.RECEIVED_SUFFIX.length()
-                    || !name.endsWith(DataLayout.RECEIVED_SUFFIX)) {
-                continue;
-            }
-            try {
-                if (Long.compareUnsigned(Long.parseUnsignedLong(name, 0, HEX, 16), index) >= 0) continue;
-            } catch (NumberFormatException invalid) {
-                continue; // an unrelated file
-            }
-            delete(name);
+        for (String name : endingIn(DataLayout.RECEIVED_SUFFIX)) {
+            if (name.matches("[0-9a-f]{16}\\.snap\\.db") && name.compareTo(DataLayout.receivedName(index)) < 0)
+                delete(name);
         }
     }
 

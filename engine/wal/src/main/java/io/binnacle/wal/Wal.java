@@ -294,8 +294,9 @@ public final class Wal implements AutoCloseable {
             sync();
             SegmentName name = new SegmentName(tail.name().sequence() + 1, lastIndex + 1);
             if (prepared == null) {
-                prepared = unprepared();
-                lock(prepared);
+                Path spare = directory.resolve(SPARE_NAME);
+                prepared = new SegmentPipeline.Prepared(spare, disk.open(spare, Disk.Open.CREATE_OR_TRUNCATE));
+                if (!prepared.file().tryLock(DiskFile.Lock.OFD_EXCLUSIVE)) throw WalException.locked(spare);
             }
             head();
             prepared.file().write(0, frames.encoded());
@@ -316,16 +317,6 @@ public final class Wal implements AutoCloseable {
             throw why;
         }
         return true;
-    }
-
-    private SegmentPipeline.Prepared unprepared() throws IOException {
-        Path path = directory.resolve(SPARE_NAME);
-        return new SegmentPipeline.Prepared(path, disk.open(path, Disk.Open.CREATE_OR_TRUNCATE));
-    }
-
-    private static void lock(SegmentPipeline.Prepared segment) throws IOException {
-        if (segment.file().tryLock(DiskFile.Lock.OFD_EXCLUSIVE)) return;
-        throw new WalException(WalException.Kind.LOCKED, "lock " + segment.path() + ": held by another process");
     }
 
     private void head() {

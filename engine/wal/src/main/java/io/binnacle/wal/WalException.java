@@ -1,6 +1,7 @@
 package io.binnacle.wal;
 
 import java.io.IOException;
+import java.nio.file.Path;
 
 /**
  * Thrown when a log cannot be read or opened as requested. The message includes the file, the offset and etcd's error
@@ -42,6 +43,10 @@ public final class WalException extends IOException {
     WalException(Kind kind, String message) {
         super(message);
         this.kind = kind;
+    }
+
+    static WalException locked(Path file) {
+        return new WalException(Kind.LOCKED, "lock " + file + ": held by another process");
     }
 
     public Kind kind() {

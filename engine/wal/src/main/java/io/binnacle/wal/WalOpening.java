@@ -57,7 +57,7 @@ final class WalOpening {
     Opened open() throws IOException {
         List<SegmentName> names = WalReading.select(SegmentName.among(disk.list(directory)), at.index(), directory);
         try {
-            for (SegmentName name : names) held.add(lock(disk, directory, name));
+            for (SegmentName name : names) held.add(lock(name));
             long formerLength = held.getLast().file().size();
             boolean repaired = false;
             try {
@@ -82,12 +82,12 @@ final class WalOpening {
         }
     }
 
-    static Held lock(Disk disk, Path directory, SegmentName name) throws IOException {
+    private Held lock(SegmentName name) throws IOException {
         Path path = directory.resolve(name.toString());
         DiskFile file = disk.open(path, Disk.Open.WRITE);
         if (file.tryLock(DiskFile.Lock.OFD_EXCLUSIVE)) return new Held(name, file);
         file.close();
-        throw new WalException(WalException.Kind.LOCKED, "lock " + path + ": held by another process");
+        throw WalException.locked(path);
     }
 
     private void read() throws IOException {

@@ -128,11 +128,8 @@ public final class WalReading {
 
     /** Whether a directory contains a log. As in etcd, any file with the segment suffix counts. */
     public static boolean exists(Disk disk, Path directory) throws IOException {
-        if (!disk.isDirectory(directory)) return false;
-        for (String name : disk.list(directory)) {
-            if (name.endsWith(SegmentName.SUFFIX)) return true;
-        }
-        return false;
+        return disk.isDirectory(directory)
+                && disk.list(directory).stream().anyMatch(name -> name.endsWith(SegmentName.SUFFIX));
     }
 
     /** The segments to read for a snapshot index, starting with the last one that begins at or below it. */

@@ -2,6 +2,7 @@ package io.binnacle.wal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.io.DataLayout;
 import io.binnacle.io.SystemDisk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,10 +17,10 @@ class SnapFilesTest {
     void aReceivedDatabaseStaysUntilItIsAppliedHoweverManyFollowIt(@TempDir Path directory) throws IOException {
         SnapFiles files = new SnapFiles(new SystemDisk(), directory);
         for (long index = 10; index <= 40; index += 10) {
-            Files.createFile(directory.resolve(SnapFiles.databaseName(index)));
+            Files.createFile(directory.resolve(DataLayout.receivedName(index)));
         }
 
-        assertThat(files.purge(1, 19)).containsExactly(SnapFiles.databaseName(10));
-        assertThat(files.purge(1, 40)).containsExactly(SnapFiles.databaseName(20), SnapFiles.databaseName(30));
+        assertThat(files.purge(1, 19)).containsExactly(DataLayout.receivedName(10));
+        assertThat(files.purge(1, 40)).containsExactly(DataLayout.receivedName(20), DataLayout.receivedName(30));
     }
 }

@@ -10,7 +10,7 @@ import java.time.Duration;
  */
 public final class EtcdMember {
 
-    private final Control control;
+    final Control control;
     private final int index;
 
     EtcdMember(Control control, int index) {
@@ -132,9 +132,5 @@ public final class EtcdMember {
 
     private String perform(Operation operation) {
         return control.perform(operation, index, Duration.ZERO);
-    }
-
-    Control control() {
-        return control;
     }
 }

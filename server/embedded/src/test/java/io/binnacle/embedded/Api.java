@@ -23,7 +23,7 @@ final class Api {
 
     /** The inside of a member that runs in this JVM. */
     static LocalMember local(EtcdMember member) {
-        LocalCluster cluster = (LocalCluster) member.control();
+        LocalCluster cluster = (LocalCluster) member.control;
         return cluster.node(cluster.addresses().stream()
                         .map(Control.Address::name)
                         .toList()

@@ -6,10 +6,6 @@ import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.FlagError;
 import io.binnacle.etcd.flags.Flags;
-import io.binnacle.etcd.log.JournalSocket;
-import io.binnacle.etcd.log.LogError;
-import io.binnacle.etcd.log.LogSettings;
-import io.binnacle.etcd.log.Logs;
 import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.startup.StartError;
 import java.io.IOException;
@@ -40,19 +36,6 @@ public final class InProcessMember implements AutoCloseable {
         this.server = server;
         this.ready = ready;
         this.waiter = Threads.platform("embedded", this::failed).daemon().unstarted(this::await);
-    }
-
-    /**
-     * Sends member logs at this level and above to standard error as JSON lines. Applies to the whole process.
-     *
-     * @throws IllegalArgumentException if the level is unknown
-     */
-    public static void log(String level) {
-        try {
-            Logs.setUp(new LogSettings(level, List.of("stderr"), false, null), JournalSocket.SYSTEM);
-        } catch (LogError unknown) {
-            throw new IllegalArgumentException(unknown.getMessage(), unknown);
-        }
     }
 
     /**

@@ -14,11 +14,8 @@ import io.binnacle.etcd.discovery.Founders;
 import io.binnacle.io.DataLayout;
 import io.binnacle.member.replication.cluster.CompactionPolicy;
 import io.binnacle.member.state.commands.SemVer;
-import java.util.ArrayList;
-import java.util.List;
+import io.binnacle.member.state.config.MemberSetup;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
@@ -76,7 +73,7 @@ final class StartLine {
                 .addKeyValue("local-address", localAddress)
                 .addKeyValue("cors", config.http().cors())
                 .addKeyValue("host-whitelist", config.http().hostWhitelist())
-                .addKeyValue("initial-cluster", initialized ? "" : text(founders.peerUrls()))
+                .addKeyValue("initial-cluster", initialized ? "" : MemberSetup.Cluster.text(founders.peerUrls()))
                 .addKeyValue("initial-cluster-state", config.cluster().initialClusterState())
                 .addKeyValue("initial-cluster-token", initialized ? "" : founders.token())
                 .addKeyValue("quota-backend-bytes", config.storage().quotaBytes())
@@ -123,12 +120,6 @@ final class StartLine {
                 .addKeyValue("discovery-key", discovery.key())
                 .addKeyValue("discovery-cacert", discovery.authorities())
                 .addKeyValue("discovery-user", ShownLine.value("discovery-user", discovery.user()));
-    }
-
-    private static String text(Map<String, List<String>> founders) {
-        List<String> pairs = new ArrayList<>();
-        new TreeMap<>(founders).forEach((name, urls) -> urls.forEach(url -> pairs.add(name + "=" + url)));
-        return String.join(",", pairs);
     }
 
     /** The operating system name, as Go reports it. */

@@ -12,10 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Computes the configuration that results from a change, without modifying the current one. New members are first
- * probed at the last log index, since the follower's response locates the match point faster than a snapshot would.
+ * Computes the configuration that results from a change, without modifying the tracker's active one. New members are
+ * first probed at the log's {@code lastIndex}, since the follower's response locates the match point faster than a
+ * snapshot would.
  */
-public final class Changer {
+public record Changer(Tracker tracker, long lastIndex) {
 
     /** The result of a change. */
     public sealed interface Outcome permits Changed, Refused {}
@@ -25,15 +26,6 @@ public final class Changer {
 
     /** A rejected change, with etcd's error message. */
     public record Refused(String reason) implements Outcome {}
-
-    private final Tracker tracker;
-    private final long lastIndex;
-
-    /** Starts from the tracker's active configuration, for a log that ends at {@code lastIndex}. */
-    public Changer(Tracker tracker, long lastIndex) {
-        this.tracker = tracker;
-        this.lastIndex = lastIndex;
-    }
 
     /** Applies a change using the transition it specifies. */
     public Outcome change(ConfChangeV2 change) {
@@ -148,13 +140,8 @@ public final class Changer {
         }
 
         private void makeVoter(long id) {
-            Progress known = progress.get(id);
-            if (known == null) {
-                begin(id, false);
-                incoming = incoming.plus(id);
-                return;
-            }
-            known.learner(false);
+            if (progress.get(id) == null) begin(id, false);
+            progress.of(id).learner(false);
             learners = learners.minus(id);
             learnersNext = learnersNext.minus(id);
             incoming = incoming.plus(id);

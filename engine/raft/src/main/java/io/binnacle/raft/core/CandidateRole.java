@@ -2,29 +2,16 @@ package io.binnacle.raft.core;
 
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
-import io.binnacle.raft.RaftLogger.Level;
 import io.binnacle.raft.Role;
 import io.binnacle.raft.StepResult;
 
 /** Handles current-term messages for a candidate or pre-candidate. */
-final class CandidateRole {
-
-    private final Core core;
-    private final Elections elections;
-    private final FollowerRole follower;
-
-    CandidateRole(Core core, Elections elections, FollowerRole follower) {
-        this.core = core;
-        this.elections = elections;
-        this.follower = follower;
-    }
+record CandidateRole(Core core, Elections elections, FollowerRole follower) {
 
     StepResult step(Message m) {
         switch (m.type()) {
             case PROP -> {
-                if (core.logs(Level.INFO)) {
-                    core.info(Core.hex(core.id) + " no leader at term " + core.term() + "; dropping proposal");
-                }
+                core.info(Core.hex(core.id) + " no leader at term " + core.term() + "; dropping proposal");
                 return StepResult.PROPOSAL_DROPPED;
             }
             case APP, HEARTBEAT, SNAP -> { // the term has a leader, thesis §3.4

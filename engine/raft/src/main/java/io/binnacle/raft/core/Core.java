@@ -14,6 +14,7 @@ import io.binnacle.raft.RaftOptions;
 import io.binnacle.raft.Role;
 import io.binnacle.raft.SnapshotStage;
 import io.binnacle.raft.log.RaftLog;
+import io.binnacle.raft.quorum.JointQuorum;
 import io.binnacle.raft.tracker.Progress;
 import io.binnacle.raft.tracker.ProgressMap;
 import io.binnacle.raft.tracker.Tracker;
@@ -76,6 +77,12 @@ final class Core {
 
     boolean isLeader() {
         return role == Role.LEADER;
+    }
+
+    /** A removed leader may also see a single voter, but that voter may no longer be following it. */
+    boolean isSoleVoter() {
+        JointQuorum voters = tracker.configuration().voters();
+        return voters.isSingleton() && voters.contains(id);
     }
 
     HardState hardState() {
@@ -235,7 +242,7 @@ final class Core {
     }
 
     void info(String line) {
-        if (logger.takes(Level.INFO)) logger.log(Level.INFO, line);
+        logger.info(line);
     }
 
     void warn(String line) {

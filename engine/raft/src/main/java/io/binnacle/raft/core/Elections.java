@@ -10,7 +10,7 @@ import io.binnacle.raft.quorum.IdSet;
 import io.binnacle.raft.quorum.VoteResult;
 
 /** Campaigns and votes, thesis §3.4, §3.6.1, and pre-votes, §9.6. */
-final class Elections {
+record Elections(Core core, Replication replication) {
 
     /** The type of campaign. */
     enum Campaign {
@@ -20,14 +20,6 @@ final class Elections {
         ELECTION,
         /** Requested by the leader, so voters need not honour its lease. */
         TRANSFER
-    }
-
-    private final Core core;
-    private final Replication replication;
-
-    Elections(Core core, Replication replication) {
-        this.core = core;
-        this.replication = replication;
     }
 
     /** Starts an election if this member is eligible. */

@@ -128,22 +128,15 @@ final class FollowerRole {
 
     private void onSnapshot(Message m) {
         Snapshot snapshot = m.snapshot() == null ? Snapshot.EMPTY : m.snapshot();
-        if (memberships.receive(snapshot)) {
-            core.info(Core.hex(core.id) + " [commit: " + core.log.committed() + "] restored snapshot"
-                    + Memberships.describe(snapshot));
-            acknowledge(m.from(), core.log.lastIndex());
-        } else {
-            core.info(Core.hex(core.id) + " [commit: " + core.log.committed() + "] ignored snapshot"
-                    + Memberships.describe(snapshot));
-            acknowledge(m.from(), core.log.committed());
-        }
+        boolean restored = memberships.receive(snapshot);
+        core.info(Core.hex(core.id) + " [commit: " + core.log.committed() + "] " + (restored ? "restored" : "ignored")
+                + " snapshot" + Memberships.describe(snapshot));
+        acknowledge(m.from(), restored ? core.log.lastIndex() : core.log.committed());
     }
 
     private StepResult forwardProposal(Message m) {
         if (core.leader() == NodeId.NONE) {
-            if (core.logs(Level.INFO)) {
-                core.info(Core.hex(core.id) + " no leader at term " + core.term() + "; dropping proposal");
-            }
+            core.info(Core.hex(core.id) + " no leader at term " + core.term() + "; dropping proposal");
             return StepResult.PROPOSAL_DROPPED;
         }
         core.outbox.send(Message.carrying(MessageType.PROP, core.leader(), senderOf(m), m.entries()));

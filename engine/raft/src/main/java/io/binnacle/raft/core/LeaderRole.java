@@ -19,17 +19,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Handles current-term messages for a leader. */
-final class LeaderRole {
-
-    private final Core core;
-    private final Replication replication;
-    private final Reads reads;
-
-    LeaderRole(Core core, Replication replication, Reads reads) {
-        this.core = core;
-        this.replication = replication;
-        this.reads = reads;
-    }
+record LeaderRole(Core core, Replication replication, Reads reads) {
 
     StepResult step(Message m) {
         switch (m.type()) {

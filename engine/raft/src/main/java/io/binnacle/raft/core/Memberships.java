@@ -13,17 +13,7 @@ import io.binnacle.raft.tracker.Progress;
 import io.binnacle.raft.tracker.ProgressMap;
 
 /** Activates configurations: on restart, when a change is applied, and when a snapshot is received. */
-final class Memberships {
-
-    private final Core core;
-    private final Replication replication;
-    private final Reads reads;
-
-    Memberships(Core core, Replication replication, Reads reads) {
-        this.core = core;
-        this.replication = replication;
-        this.reads = reads;
-    }
+record Memberships(Core core, Replication replication, Reads reads) {
 
     /** Activates a stored configuration. */
     void restore(ConfState stored) {

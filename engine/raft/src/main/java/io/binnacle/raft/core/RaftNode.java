@@ -23,7 +23,6 @@ import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.confchange.MembershipChange;
 import io.binnacle.raft.log.RaftLog;
-import io.binnacle.raft.quorum.JointQuorum;
 import io.binnacle.raft.tracker.Progress;
 import io.binnacle.raft.tracker.ProgressMap;
 import io.binnacle.raft.tracker.Tracker;
@@ -46,7 +45,7 @@ public final class RaftNode {
     /** Returned by {@link #match} when the match index is unknown. */
     public static final long NO_MATCH = -1;
 
-    private final Core core;
+    final Core core;
     private final FollowerRole follower;
     private final Replication replication;
     private final Memberships memberships;
@@ -92,7 +91,7 @@ public final class RaftNode {
             log.appliedTo(config.applied(), 0);
         }
         core.becomeFollower(core.term(), NodeId.NONE);
-        if (core.logs(RaftLogger.Level.INFO)) core.info(describeStart());
+        core.info(describeStart());
         readies = new Readies(core);
     }
 
@@ -305,8 +304,7 @@ public final class RaftNode {
     }
 
     public boolean isSoleVoter() {
-        JointQuorum voters = core.tracker.configuration().voters();
-        return voters.isSingleton() && voters.contains(core.id);
+        return core.isSoleVoter();
     }
 
     /**
@@ -379,12 +377,7 @@ public final class RaftNode {
             for (int at = 0; at < progress.size(); at++) {
                 var member = progress.at(at);
                 members.add(new Status.Member(
-                        progress.idAt(at),
-                        member.match(),
-                        member.next(),
-                        member.state(),
-                        member.recentActive(),
-                        member.toString()));
+                        progress.idAt(at), member.match(), member.next(), member.state(), member.recentActive()));
             }
         }
         HardState hard = core.hardState();
@@ -401,10 +394,5 @@ public final class RaftNode {
     /** Whether it leads, or has heard from its leader within an election timeout. */
     public boolean hearsLeader() {
         return core.leader() != NodeId.NONE && core.timer.leaseTicksLeft() > 0;
-    }
-
-    /** For tests in this package: overrides the randomized election timeout. */
-    void electionTimeout(int ticks) {
-        core.timer.timeout(ticks);
     }
 }

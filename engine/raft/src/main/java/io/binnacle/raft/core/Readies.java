@@ -11,7 +11,6 @@ import io.binnacle.raft.Ready;
 import io.binnacle.raft.Role;
 import io.binnacle.raft.Snapshot;
 import io.binnacle.raft.SoftState;
-import io.binnacle.raft.log.EntryId;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -153,14 +152,14 @@ final class Readies {
      * changed, so one must follow in this term.
      */
     private Message storageAppendResponse(@Nullable Snapshot snapshot) {
-        EntryId last = core.log.hasUnstableEntries() ? core.log.last() : new EntryId(0, 0);
+        boolean unstable = core.log.hasUnstableEntries();
         return new Message(
                 MessageType.STORAGE_APPEND_RESP,
                 core.id,
                 NodeId.APPEND_THREAD,
                 core.term(),
-                last.term(),
-                last.index(),
+                unstable ? core.log.lastTerm() : 0,
+                unstable ? core.log.lastIndex() : 0,
                 EntrySlice.EMPTY,
                 0,
                 snapshot,

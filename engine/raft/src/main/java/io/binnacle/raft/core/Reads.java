@@ -8,7 +8,6 @@ import io.binnacle.raft.MessageType;
 import io.binnacle.raft.NodeId;
 import io.binnacle.raft.ReadOnlyOption;
 import io.binnacle.raft.ReadState;
-import io.binnacle.raft.quorum.JointQuorum;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,15 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Serves read indexes on the leader, thesis §6.4. The commit index is a valid read index if this member is still the
  * leader and has committed in its own term.
  */
-final class Reads {
-
-    private final Core core;
-    private final Replication replication;
-
-    Reads(Core core, Replication replication) {
-        this.core = core;
-        this.replication = replication;
-    }
+record Reads(Core core, Replication replication) {
 
     /**
      * Handles a local or forwarded request. It is postponed until the term's first commit, since the commit index may
@@ -51,22 +42,13 @@ final class Reads {
 
     private void confirm(Message request) {
         long index = core.log.committed();
-        if (decidesAlone() || core.options.readOnly() == ReadOnlyOption.LEASE_BASED) {
+        if (core.isSoleVoter() || core.options.readOnly() == ReadOnlyOption.LEASE_BASED) {
             answer(request, index);
             return;
         }
         core.reads.add(request, index);
         core.reads.confirmOwn(core.id);
         replication.heartbeatToAll(core.reads.heartbeatContext());
-    }
-
-    /**
-     * Whether this leader is the only voter. A removed leader may also see a single voter, but that voter may no longer
-     * be following it.
-     */
-    private boolean decidesAlone() {
-        JointQuorum voters = core.tracker.configuration().voters();
-        return voters.isSingleton() && voters.contains(core.id);
     }
 
     /** Handles a follower's heartbeat response. */

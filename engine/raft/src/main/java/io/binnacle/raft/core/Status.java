@@ -30,7 +30,6 @@ public record Status(
      * @param match the highest index known to be in its log
      * @param next the next index to send
      * @param recentActive whether it has responded since the last quorum check
-     * @param text the full progress, formatted as in etcd's logs
      */
-    public record Member(long id, long match, long next, ProgressState state, boolean recentActive, String text) {}
+    public record Member(long id, long match, long next, ProgressState state, boolean recentActive) {}
 }

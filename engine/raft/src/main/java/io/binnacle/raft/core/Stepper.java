@@ -9,21 +9,7 @@ import io.binnacle.raft.StepResult;
 import org.jspecify.annotations.Nullable;
 
 /** Processes one message: first the term check, then role-independent handling, then role-specific handling. */
-final class Stepper {
-
-    private final Core core;
-    private final Elections elections;
-    private final LeaderRole leader;
-    private final CandidateRole candidate;
-    private final FollowerRole follower;
-
-    Stepper(Core core, Elections elections, LeaderRole leader, CandidateRole candidate, FollowerRole follower) {
-        this.core = core;
-        this.elections = elections;
-        this.leader = leader;
-        this.candidate = candidate;
-        this.follower = follower;
-    }
+record Stepper(Core core, Elections elections, LeaderRole leader, CandidateRole candidate, FollowerRole follower) {
 
     StepResult step(Message m) {
         if (m.type() == MessageType.VOTE_RESP || m.type() == MessageType.PRE_VOTE_RESP) elections.learnCommit(m);

@@ -5,7 +5,6 @@ import io.binnacle.raft.Entry;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.LogRead;
 import io.binnacle.raft.RaftLogger;
-import io.binnacle.raft.RaftLogger.Level;
 import io.binnacle.raft.Snapshot;
 import io.binnacle.raft.SnapshotStage;
 import io.binnacle.raft.Storage;
@@ -113,11 +112,6 @@ public final class RaftLog {
         return term;
     }
 
-    /** Index and term of the last entry. */
-    public EntryId last() {
-        return new EntryId(lastTerm(), lastIndex());
-    }
-
     /** The term of an entry, or {@link Storage#TERM_COMPACTED} or {@link Storage#TERM_UNAVAILABLE}. */
     public long term(long index) {
         long term = unstable.termOrNone(index);
@@ -182,11 +176,9 @@ public final class RaftLog {
         for (int at = 0; at < entries.size(); at++) {
             Entry entry = entries.get(at);
             if (matches(entry.term(), entry.index())) continue;
-            if (entry.index() <= lastIndex() && logger.takes(Level.INFO)) {
-                logger.log(
-                        Level.INFO,
-                        "found conflict at index " + entry.index() + " [existing term: " + termOrZero(entry.index())
-                                + ", conflicting term: " + entry.term() + "]");
+            if (entry.index() <= lastIndex()) {
+                logger.info("found conflict at index " + entry.index() + " [existing term: " + termOrZero(entry.index())
+                        + ", conflicting term: " + entry.term() + "]");
             }
             return at;
         }
@@ -358,12 +350,8 @@ public final class RaftLog {
 
     /** Replaces the whole log with a snapshot. */
     public void restore(Snapshot snapshot) {
-        if (logger.takes(Level.INFO)) {
-            logger.log(
-                    Level.INFO,
-                    "log [" + this + "] starts to restore snapshot [index: " + snapshot.index() + ", term: "
-                            + snapshot.term() + "]");
-        }
+        logger.info("log [" + this + "] starts to restore snapshot [index: " + snapshot.index() + ", term: "
+                + snapshot.term() + "]");
         committed = snapshot.index();
         received = snapshot.index();
         unstable.restore(snapshot);

@@ -4,7 +4,6 @@ import io.binnacle.base.Check;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.RaftLogger;
-import io.binnacle.raft.RaftLogger.Level;
 import io.binnacle.raft.Snapshot;
 import io.binnacle.raft.Storage;
 import org.jspecify.annotations.Nullable;
@@ -108,24 +107,16 @@ public final class UnstableLog {
     void stableTo(long term, long index) {
         long held = termOrNone(index);
         if (held == Storage.TERM_UNAVAILABLE) {
-            if (logger.takes(Level.INFO)) {
-                logger.log(Level.INFO, "entry at index " + index + " missing from unstable log; ignoring");
-            }
+            logger.info("entry at index " + index + " missing from unstable log; ignoring");
             return;
         }
         if (index < offset) {
-            if (logger.takes(Level.INFO)) {
-                logger.log(Level.INFO, "entry at index " + index + " matched unstable snapshot; ignoring");
-            }
+            logger.info("entry at index " + index + " matched unstable snapshot; ignoring");
             return;
         }
         if (held != term) { // a replaced entry was written; its replacement is still pending
-            if (logger.takes(Level.INFO)) {
-                logger.log(
-                        Level.INFO,
-                        "entry at (index,term)=(" + index + "," + term + ") mismatched with entry at (" + index + ","
-                                + held + ") in unstable log; ignoring");
-            }
+            logger.info("entry at (index,term)=(" + index + "," + term + ") mismatched with entry at (" + index + ","
+                    + held + ") in unstable log; ignoring");
             return;
         }
         stableBytes += slice(offset, index + 1).encodedBytes();
@@ -162,13 +153,13 @@ public final class UnstableLog {
             return;
         }
         if (kept <= 0) {
-            if (logger.takes(Level.INFO)) logger.log(Level.INFO, "replace the unstable entries from index " + first);
+            logger.info("replace the unstable entries from index " + first);
             offset = first;
             offsetInProgress = first;
             release();
         } else {
             Check.that(kept < size(), "gap in the unstable log");
-            if (logger.takes(Level.INFO)) logger.log(Level.INFO, "truncate the unstable entries before index " + first);
+            logger.info("truncate the unstable entries before index " + first);
             offsetInProgress = Math.min(offsetInProgress, first);
             end = start + (int) kept;
             move(end - start + entries.size()); // the truncated slots were already exposed

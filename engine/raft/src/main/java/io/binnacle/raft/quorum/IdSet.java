@@ -2,7 +2,6 @@ package io.binnacle.raft.quorum;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -15,12 +14,6 @@ public final class IdSet {
 
     private IdSet(long[] ids) {
         this.ids = ids;
-    }
-
-    public static IdSet of(Collection<Long> ids) {
-        IdSet set = EMPTY;
-        for (long id : ids) set = set.plus(id);
-        return set;
     }
 
     public int size() {

@@ -1,7 +1,5 @@
 package io.binnacle.raft.quorum;
 
-import java.util.Objects;
-
 /**
  * A simple majority of voters. An empty majority agrees to everything, which makes a non-joint configuration a special
  * case of a joint one.
@@ -12,11 +10,6 @@ public record Majority(IdSet voters) {
     public static final long EVERYTHING = Long.MAX_VALUE;
 
     public static final Majority EMPTY = new Majority(IdSet.EMPTY);
-
-    /** Rejects a null set. */
-    public Majority {
-        Objects.requireNonNull(voters);
-    }
 
     /** The number of voters needed for a quorum. */
     public int quorum() {

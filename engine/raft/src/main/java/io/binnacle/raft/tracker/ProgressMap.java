@@ -64,17 +64,4 @@ public final class ProgressMap {
         for (int at = 0; at < copies.length; at++) copies[at] = values[at].copy();
         return new ProgressMap(ids, copies);
     }
-
-    /** One line per member. */
-    @Override
-    public String toString() {
-        StringBuilder text = new StringBuilder();
-        for (int at = 0; at < values.length; at++) {
-            text.append(Long.toUnsignedString(ids.at(at)))
-                    .append(": ")
-                    .append(values[at])
-                    .append('\n');
-        }
-        return text.toString();
-    }
 }

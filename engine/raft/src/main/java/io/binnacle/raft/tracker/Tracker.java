@@ -3,7 +3,8 @@ package io.binnacle.raft.tracker;
 import io.binnacle.raft.quorum.AckedIndexes;
 import io.binnacle.raft.quorum.Ballot;
 import io.binnacle.raft.quorum.VoteResult;
-import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the active configuration, the progress of its members, and their votes in the current election. */
@@ -13,10 +14,8 @@ public final class Tracker {
     private final long inflightBytesMax;
     private Configuration configuration = Configuration.EMPTY;
     private ProgressMap progress = ProgressMap.EMPTY;
-    // This election's votes, in arrival order. May include votes from removed members.
-    private long[] votersHeard = new long[8];
-    private boolean[] granted = new boolean[8];
-    private int votes;
+    /** Whether each member that has answered in this election has granted its vote. May include removed members. */
+    private final Map<Long, Boolean> votes = new HashMap<>();
 
     // Quorum callbacks, created once to avoid an allocation per query.
     private final AckedIndexes matches = this::matchOf;
@@ -64,31 +63,24 @@ public final class Tracker {
     }
 
     public void resetVotes() {
-        votes = 0;
+        votes.clear();
     }
 
     /** Records a vote; only a member's first vote counts. */
     public void recordVote(long id, boolean yes) {
-        if (hasVoted(id)) return;
-        if (votes == votersHeard.length) {
-            votersHeard = Arrays.copyOf(votersHeard, 2 * votes);
-            granted = Arrays.copyOf(granted, 2 * votes);
-        }
-        votersHeard[votes] = id;
-        granted[votes] = yes;
-        votes++;
+        votes.putIfAbsent(id, yes);
     }
 
     public boolean hasVoted(long id) {
-        return voteOf(id) != Ballot.Vote.MISSING;
+        return votes.containsKey(id);
     }
 
     /** The number of voters that granted (if {@code yes}) or rejected the vote. */
     public int votes(boolean yes) {
         int counted = 0;
-        for (int at = 0; at < votes; at++) {
-            Progress voter = progress.get(votersHeard[at]);
-            if (voter != null && !voter.isLearner() && granted[at] == yes) counted++;
+        for (Map.Entry<Long, Boolean> vote : votes.entrySet()) {
+            Progress voter = progress.get(vote.getKey());
+            if (voter != null && !voter.isLearner() && vote.getValue() == yes) counted++;
         }
         return counted;
     }
@@ -103,10 +95,9 @@ public final class Tracker {
     }
 
     private Ballot.Vote voteOf(long id) {
-        for (int at = 0; at < votes; at++) {
-            if (votersHeard[at] == id) return granted[at] ? Ballot.Vote.YES : Ballot.Vote.NO;
-        }
-        return Ballot.Vote.MISSING;
+        Boolean granted = votes.get(id);
+        if (granted == null) return Ballot.Vote.MISSING;
+        return granted ? Ballot.Vote.YES : Ballot.Vote.NO;
     }
 
     private Ballot.Vote activityOf(long id) {

@@ -1,6 +1,7 @@
 package io.binnacle.raft.confchange;
 
 import io.binnacle.raft.script.Changes;
+import io.binnacle.raft.script.Describe;
 import io.binnacle.raft.script.Script;
 import io.binnacle.raft.tracker.Tracker;
 import java.io.IOException;
@@ -32,7 +33,7 @@ final class ConfChangeScriptTest {
             case Changer.Changed changed -> {
                 tracker.switchTo(changed.configuration(), changed.progress());
                 yield changed.configuration() + "\n"
-                        + changed.progress().toString().stripTrailing();
+                        + Describe.progress(changed.progress()).stripTrailing();
             }
         };
     }

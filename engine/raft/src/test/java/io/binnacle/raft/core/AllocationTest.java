@@ -41,7 +41,7 @@ final class AllocationTest {
     }
 
     private static long bytesPerEntry(int size) {
-        MemoryStorage log = new MemoryStorage(2_000, 1 << 30, MemoryStorage.Fetcher.NONE);
+        MemoryStorage log = new MemoryStorage(2_000, 1 << 30, ScriptMember.NO_FETCH);
         List<Long> voters = LongStream.rangeClosed(1, size).boxed().toList();
         log.applySnapshot(new Snapshot(new SnapshotMeta(ConfState.of(voters, List.of()), 2, 1), null));
         RaftConfig config = new RaftConfig(1, 2, 10, 1, RaftLimits.etcd(), RaftOptions.production(false));

@@ -66,12 +66,11 @@ final class InteractionScript {
             case "report-unreachable" -> member(step.number(0)).node.reportUnreachable(step.number(1));
             case "send-snapshot" -> sendSnapshot(step.number(0), step.number(1));
             case "set-randomized-election-timeout" ->
-                member(step.number(0)).node.electionTimeout(Integer.parseInt(step.value("timeout", "")));
+                member(step.number(0)).node.core.timer.timeout(Integer.parseInt(step.value("timeout", "")));
             case "stabilize" -> stabilize(step);
             case "status" -> {
-                for (Status.Member each : member(step.number(0)).node.status().members()) {
-                    output.print(each.id() + ": " + each.text() + "\n");
-                }
+                output.print(Describe.progress(
+                        member(step.number(0)).node.core.tracker.progress()));
             }
             case "tick-election" -> tick(step.number(0), ELECTION_TICKS);
             case "tick-heartbeat" -> tick(step.number(0), HEARTBEAT_TICKS);

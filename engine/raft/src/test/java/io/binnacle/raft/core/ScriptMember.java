@@ -20,8 +20,12 @@ import org.jspecify.annotations.Nullable;
 /** A member in a script: a node, its storage, and the pending work of its two agents. */
 final class ScriptMember implements Storage {
 
+    static final MemoryStorage.Fetcher NO_FETCH = (low, high, _) -> {
+        throw new AssertionError("entries " + low + ".." + high + " are not in memory");
+    };
+
     final RaftConfig config;
-    final MemoryStorage log = new MemoryStorage(Integer.MAX_VALUE, Long.MAX_VALUE, MemoryStorage.Fetcher.NONE);
+    final MemoryStorage log = new MemoryStorage(Integer.MAX_VALUE, Long.MAX_VALUE, NO_FETCH);
     final ArrayDeque<Message> appendWork = new ArrayDeque<>();
     final ArrayDeque<Message> applyWork = new ArrayDeque<>();
     final RaftNode node;

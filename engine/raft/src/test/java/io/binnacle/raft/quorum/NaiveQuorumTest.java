@@ -33,7 +33,7 @@ final class NaiveQuorumTest {
                 if (bothHalves(in, out, id -> acked.getOrDefault(id, 0L) >= wanted)) expected = index;
             }
 
-            JointQuorum quorum = JointQuorum.of(IdSet.of(in), IdSet.of(out));
+            JointQuorum quorum = JointQuorum.of(setOf(in), setOf(out));
             assertThat(quorum.committedIndex(id -> acked.getOrDefault(id, 0L)))
                     .as("%s of %s; reproduce: -Dtest.seed=%d", quorum, acked, SEED)
                     .isEqualTo(expected);
@@ -52,7 +52,7 @@ final class NaiveQuorumTest {
                     .filter(id -> votes.get(id) == Ballot.Vote.MISSING)
                     .toList();
 
-            JointQuorum quorum = JointQuorum.of(IdSet.of(in), IdSet.of(out));
+            JointQuorum quorum = JointQuorum.of(setOf(in), setOf(out));
             boolean canWin = false;
             boolean canLose = false;
             for (int choice = 0; choice < 1 << missing.size(); choice++) {
@@ -92,5 +92,11 @@ final class NaiveQuorumTest {
         return Stream.of(in, out)
                 .allMatch(voters ->
                         voters.isEmpty() || 2 * voters.stream().filter(agrees).count() > voters.size());
+    }
+
+    static IdSet setOf(Iterable<Long> ids) {
+        IdSet set = IdSet.EMPTY;
+        for (long id : ids) set = set.plus(id);
+        return set;
     }
 }

@@ -22,7 +22,7 @@ final class QuorumScriptTest {
     private static String run(Script.Step step) {
         List<Long> incoming = ids(step, "cfg");
         List<Long> outgoing = ids(step, "cfgj");
-        JointQuorum quorum = JointQuorum.of(IdSet.of(incoming), IdSet.of(outgoing));
+        JointQuorum quorum = JointQuorum.of(NaiveQuorumTest.setOf(incoming), NaiveQuorumTest.setOf(outgoing));
         List<Long> order = new ArrayList<>(incoming);
         for (Long id : outgoing) {
             if (!order.contains(id)) order.add(id);
@@ -40,12 +40,16 @@ final class QuorumScriptTest {
     }
 
     private static String vote(JointQuorum quorum, List<Long> order, List<String> given) {
-        return quorum.result(id -> switch (given.get(order.indexOf(id))) {
-                    case "y" -> Ballot.Vote.YES;
-                    case "n" -> Ballot.Vote.NO;
-                    default -> Ballot.Vote.MISSING;
-                })
-                .label();
+        VoteResult result = quorum.result(id -> switch (given.get(order.indexOf(id))) {
+            case "y" -> Ballot.Vote.YES;
+            case "n" -> Ballot.Vote.NO;
+            default -> Ballot.Vote.MISSING;
+        });
+        return switch (result) {
+            case PENDING -> "VotePending";
+            case LOST -> "VoteLost";
+            case WON -> "VoteWon";
+        };
     }
 
     private static String committed(JointQuorum quorum, List<Long> order, List<String> given) {

@@ -12,6 +12,7 @@ import io.binnacle.raft.Snapshot;
 import io.binnacle.raft.SoftState;
 import io.binnacle.raft.confchange.ConfChangeSingle;
 import io.binnacle.raft.confchange.MembershipChange;
+import io.binnacle.raft.tracker.ProgressMap;
 import java.util.List;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,21 @@ public final class Describe {
         return text.toString();
     }
 
+    /** Formats each member's progress on a line. */
+    public static String progress(ProgressMap members) {
+        StringBuilder text = new StringBuilder();
+        for (int at = 0; at < members.size(); at++) text.append(members.idAt(at) + ": " + members.at(at) + "\n");
+        return text.toString();
+    }
+
+    private static String label(EntryType type) {
+        return switch (type) {
+            case NORMAL -> "EntryNormal";
+            case CONF_CHANGE -> "EntryConfChange";
+            case CONF_CHANGE_V2 -> "EntryConfChangeV2";
+        };
+    }
+
     public static String message(Message m) {
         StringJoiner responses = new StringJoiner("\n  ", " Responses:[\n  ", "\n]").setEmptyValue("");
         for (Message response : m.responses()) responses.add(message(response));
@@ -105,7 +121,7 @@ public final class Describe {
 
     private static String entry(Entry entry) {
         String shown = entry.type() == EntryType.NORMAL ? quoted(entry.data()) : changes(entry);
-        return entry.term() + "/" + entry.index() + " " + entry.type().label() + (shown.isEmpty() ? "" : " " + shown);
+        return entry.term() + "/" + entry.index() + " " + label(entry.type()) + (shown.isEmpty() ? "" : " " + shown);
     }
 
     private static String quoted(@Nullable Bytes data) {

@@ -4,8 +4,10 @@ import io.binnacle.base.MemberIds;
 import io.binnacle.base.text.GoQuote;
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.Flags;
+import io.binnacle.member.state.config.MemberSetup;
 import io.binnacle.member.state.config.Pod;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,9 +33,11 @@ public record ClusterFlags(
             throws ConfigError {
         String cluster = cluster(flags, discovery);
         checkBootstrap(flags, cluster, discovery);
-        boolean nameAlone = !name.equals(ServerConfig.NAME) && cluster.equals(INITIAL_CLUSTER_DEFAULT);
+        if (!name.equals(ServerConfig.NAME) && cluster.equals(INITIAL_CLUSTER_DEFAULT)) {
+            cluster = MemberSetup.Cluster.text(Map.of(name.isEmpty() ? ServerConfig.NAME : name, peerUrls));
+        }
         return new ClusterFlags(
-                nameAlone ? InitialCluster.ofName(name, peerUrls) : cluster,
+                cluster,
                 flags.text("initial-cluster-state", "new"),
                 flags.text("initial-cluster-token", MemberIds.DEFAULT_TOKEN),
                 flags.bool("strict-reconfig-check", true),

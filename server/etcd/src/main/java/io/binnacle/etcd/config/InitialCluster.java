@@ -37,11 +37,4 @@ public final class InitialCluster {
         members.forEach((name, urls) -> sorted.put(name, List.copyOf(urls)));
         return Collections.unmodifiableMap(sorted);
     }
-
-    /** The initial cluster when only a name is given: this member with its advertised URLs. */
-    static String ofName(String name, List<String> advertisedUrls) {
-        String shown = name.isEmpty() ? "default" : name;
-        return String.join(
-                ",", advertisedUrls.stream().map(url -> shown + "=" + url).toList());
-    }
 }

@@ -7,6 +7,7 @@ import io.binnacle.etcd.config.InitialCluster;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.member.state.commands.Member;
+import io.binnacle.member.state.config.MemberSetup;
 import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -79,11 +80,8 @@ public record Founders(Map<String, List<String>> peerUrls, String token) {
         }
         LOG.info("Bootstrapping cluster using v3 discovery.");
         String id = Member.hex(MemberIds.member(config.network().advertisePeerUrls(), token));
-        String self = String.join(
-                ",",
-                config.network().advertisePeerUrls().stream()
-                        .map(url -> config.name() + "=" + url)
-                        .toList());
+        String self =
+                MemberSetup.Cluster.text(Map.of(config.name(), config.network().advertisePeerUrls()));
         return new Founders(InitialCluster.of(new DiscoveryService(config.discovery()).join(id, self)), token);
     }
 }

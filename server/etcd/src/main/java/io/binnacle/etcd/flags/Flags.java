@@ -257,8 +257,6 @@ public final class Flags {
 
     public List<String> list(String name, List<String> otherwise) {
         if (!(values.get(name) instanceof List<?> list)) return otherwise;
-        List<String> texts = new ArrayList<>(list.size());
-        for (Object text : list) texts.add((String) text);
-        return texts;
+        return list.stream().map(String.class::cast).toList();
     }
 }

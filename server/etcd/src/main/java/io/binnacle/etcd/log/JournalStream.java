@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * Sends each line to systemd's journal as one native-protocol datagram with etcd's fields: the level's priority, the
  * caller's package and the program name. Lines the journal rejects go to standard error.
  */
-final class JournalStream implements LineOutput {
+record JournalStream(Logs.Journal journal) implements LineOutput {
 
     private static final String PROGRAM = "etcd";
     /** Extracts the level and caller from a line in either format. */
@@ -20,12 +20,6 @@ final class JournalStream implements LineOutput {
             "^(?:\\{\"level\":\"(?<level>\\w+)\".*?\"caller\":\"(?<caller>[^\"]*)\"|\\S+\t(?<word>\\w+)\t(?:\\w+"
                     + "\t)?(?<place>\\S+\\.java:\\d+)\t).*",
             Pattern.DOTALL);
-
-    private final Logs.Journal journal;
-
-    JournalStream(Logs.Journal journal) {
-        this.journal = journal;
-    }
 
     @Override
     public void write(byte[] line) {

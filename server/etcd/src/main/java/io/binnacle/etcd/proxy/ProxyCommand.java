@@ -21,19 +21,12 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
-/** The {@code etcd grpc-proxy} and {@code etcd grpc-proxy start} commands. Output, flags and exit codes match etcd. */
-public final class ProxyCommand {
-
-    private final OutputStream out;
-    private final PrintStream err;
-    private final Runnable ready;
-
-    /** Writes to the given streams; {@code ready} runs once the proxy accepts clients. */
-    public ProxyCommand(OutputStream out, PrintStream err, Runnable ready) {
-        this.out = out;
-        this.err = err;
-        this.ready = ready;
-    }
+/**
+ * The {@code etcd grpc-proxy} and {@code etcd grpc-proxy start} commands. Output, flags and exit codes match etcd.
+ *
+ * @param ready runs once the proxy accepts clients
+ */
+public record ProxyCommand(OutputStream out, PrintStream err, Runnable ready) {
 
     /** Runs a command line starting with {@code grpc-proxy} to completion and returns the exit code. */
     public int run(List<String> line) {

@@ -18,6 +18,8 @@ import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.context.propagation.TextMapGetter;
 import java.util.ArrayDeque;
+import java.util.EnumSet;
+import java.util.Set;
 
 /**
  * Wraps the transport's call while it is traced, holding the call's span and the spans of the work within it. Confined
@@ -30,6 +32,10 @@ final class TracedCall implements ForwardingCall, CallTrace {
      * recorded.
      */
     private static final int OPEN_MAX = 100;
+
+    /** The codes that OpenTelemetry's conventions treat as a server's errors rather than a client's. */
+    private static final Set<Code> FAULTS = EnumSet.of(
+            Code.UNKNOWN, Code.DEADLINE_EXCEEDED, Code.UNIMPLEMENTED, Code.INTERNAL, Code.UNAVAILABLE, Code.DATA_LOSS);
 
     private static final TextMapGetter<Metadata> FIELDS =
             (metadata, name) -> metadata == null ? null : metadata.get(name);
@@ -134,26 +140,8 @@ final class TracedCall implements ForwardingCall, CallTrace {
         open.forEach(Span::end);
         open.clear();
         span.setAttribute("rpc.response.status_code", status.code().name());
-        if (isFault(status.code())) span.setStatus(StatusCode.ERROR, status.message());
+        if (FAULTS.contains(status.code())) span.setStatus(StatusCode.ERROR, status.message());
         span.end();
-    }
-
-    /** Whether OpenTelemetry's conventions treat the code as a server error rather than a client error. */
-    private static boolean isFault(Code code) {
-        return switch (code) {
-            case UNKNOWN, DEADLINE_EXCEEDED, UNIMPLEMENTED, INTERNAL, UNAVAILABLE, DATA_LOSS -> true;
-            case OK,
-                    CANCELLED,
-                    INVALID_ARGUMENT,
-                    NOT_FOUND,
-                    ALREADY_EXISTS,
-                    PERMISSION_DENIED,
-                    RESOURCE_EXHAUSTED,
-                    FAILED_PRECONDITION,
-                    ABORTED,
-                    OUT_OF_RANGE,
-                    UNAUTHENTICATED -> false;
-        };
     }
 
     @Override

@@ -1,6 +1,10 @@
 package io.binnacle.server.boot;
 
 import io.binnacle.etcd.InProcessMember;
+import io.binnacle.etcd.log.JournalSocket;
+import io.binnacle.etcd.log.LogError;
+import io.binnacle.etcd.log.LogSettings;
+import io.binnacle.etcd.log.Logs;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +30,11 @@ public final class EmbeddedMember implements AutoCloseable {
      * @throws IllegalStateException if SLF4J's provider is not Logback
      */
     public static void log(String level) {
-        InProcessMember.log(level);
+        try {
+            Logs.setUp(new LogSettings(level, List.of("stderr"), false, null), JournalSocket.SYSTEM);
+        } catch (LogError unknown) {
+            throw new IllegalArgumentException(unknown.getMessage(), unknown);
+        }
     }
 
     /**

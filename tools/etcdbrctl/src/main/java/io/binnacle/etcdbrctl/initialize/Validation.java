@@ -7,6 +7,7 @@ import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.api.wire.ProtoFormatException;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.restore.Database;
@@ -99,7 +100,7 @@ final class Validation {
         if (Files.exists(snapshots.resolve(name))) new SnapFiles(disk, snapshots).read(name);
         if (applied < start.index()) {
             // A member that has received a database puts it in place when it starts.
-            if (Files.exists(snapshots.resolve(SnapFiles.databaseName(start.index())))) return new Result.Valid();
+            if (Files.exists(snapshots.resolve(DataLayout.receivedName(start.index())))) return new Result.Valid();
             return new Result.Unusable(
                     "the database ends at index " + applied + ", before the snapshot at " + start.index());
         }

@@ -5,7 +5,6 @@ import io.binnacle.base.HeapShares;
 import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.member.state.commands.Refusal;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -113,8 +112,7 @@ public final class PendingCalls {
 
     /** Fails all pending calls on shutdown. */
     public void refuseAll(Refusal why) {
-        List<Long> ids = new ArrayList<>(byId.keySet());
-        for (Long id : ids) {
+        for (Long id : List.copyOf(byId.keySet())) {
             Proposal proposal = take(id);
             if (proposal != null) proposal.completion().complete(new Outcome.Refused(why));
         }

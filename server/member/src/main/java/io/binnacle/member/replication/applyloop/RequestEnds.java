@@ -5,23 +5,12 @@ import io.binnacle.member.state.commands.MemberCounts;
 import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.member.state.slowrequests.SlowRequests;
 
-/** Records the outcomes and latencies of this member's requests. Shared by the consensus and apply agents. */
-public final class RequestEnds {
-
-    private final MemberCounts counts;
-    private final SlowRequests slow;
-    private final long timeoutNanos;
-
-    /** {@code timeoutNanos} is the time from a proposal's start to its deadline. */
-    public RequestEnds(MemberCounts counts, SlowRequests slow, long timeoutNanos) {
-        this.counts = counts;
-        this.slow = slow;
-        this.timeoutNanos = timeoutNanos;
-    }
-
-    public MemberCounts counts() {
-        return counts;
-    }
+/**
+ * Records the outcomes and latencies of this member's requests. Shared by the consensus and apply agents.
+ *
+ * @param timeoutNanos the time from a proposal's start to its deadline
+ */
+public record RequestEnds(MemberCounts counts, SlowRequests slow, long timeoutNanos) {
 
     void applied(RaftRequest request, Outcome outcome, long nanos) {
         slow.applied(request, outcome, nanos);

@@ -13,19 +13,8 @@ import java.io.IOException;
 import java.util.List;
 
 /** The calls that lead back from one part of a member to a part that is built later. */
-final class CoreLinks implements ApplyLoop.Owner, LogWriter.Owner, MemoryStorage.Fetcher {
-
-    private final LocalMember member;
-    private final MemberListener listener;
-    private final Waker compactor;
-    private final LeaseKeeper leases;
-
-    CoreLinks(LocalMember member, MemberListener listener, Waker compactor, LeaseKeeper leases) {
-        this.leases = leases;
-        this.member = member;
-        this.listener = listener;
-        this.compactor = compactor;
-    }
+record CoreLinks(LocalMember member, MemberListener listener, Waker compactor, LeaseKeeper leases)
+        implements ApplyLoop.Owner, LogWriter.Owner, MemoryStorage.Fetcher {
 
     @Override
     public void applied(Message batch, List<ConfChange> changes, Runnable then) {

@@ -83,6 +83,12 @@ public abstract class Duty implements Agent {
         });
     }
 
+    /** Takes a linearizable read within this round, and runs the step on the core thread if that succeeds. */
+    protected final void afterRead(Runnable step) {
+        Consumer<Runnable> next = await(Runnable::run);
+        member.raft().readBarrier(() -> next.accept(step), why -> next.accept(() -> {}));
+    }
+
     /** Makes the next round due this long from now. */
     protected final void repeatIn(long nanos) {
         dueNanos = member.clock().nanoTime() + nanos;

@@ -56,10 +56,9 @@ public final class FirstPassword extends Duty {
             member.publish();
             return;
         }
-        Consumer<Boolean> read = await(current -> {
-            if (current && !isSettled()) step(await(outcome -> {})); // the next round sees what it did
+        afterRead(() -> {
+            if (!isSettled()) step(await(outcome -> {})); // the next round sees what it did
         });
-        member.raft().readBarrier(() -> read.accept(true), why -> read.accept(false));
     }
 
     private boolean isSettled() {

@@ -9,26 +9,19 @@ import io.binnacle.member.state.commands.Member;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Queries a cluster through its peer ports before this member has joined it. Blocks the startup thread. */
-public final class HttpRemoteCluster implements RemoteCluster {
+public record HttpRemoteCluster(PeerCalls calls) implements RemoteCluster {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpRemoteCluster.class);
     private static final long NAMES_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
     private static final long SMALL_NANOS = TimeUnit.SECONDS.toNanos(5);
-
-    private final PeerCalls calls;
-
-    public HttpRemoteCluster(PeerCalls calls) {
-        this.calls = calls;
-    }
 
     @Override
     public @Nullable Found members(List<String> peerUrls, long timeoutNanos) {
@@ -145,17 +138,14 @@ public final class HttpRemoteCluster implements RemoteCluster {
 
     /** Makes one blocking request. */
     private PeerAnswer get(String url, String path, long timeoutNanos) {
-        CompletableFuture<PeerAnswer> answer = new CompletableFuture<>();
-        calls.call(List.of(url), "GET", path, PeerHttp.ANY_LIST, Bytes.EMPTY, timeoutNanos, answer::complete);
+        BlockingQueue<PeerAnswer> answers = new ArrayBlockingQueue<>(1);
+        calls.call(List.of(url), "GET", path, PeerHttp.ANY_LIST, Bytes.EMPTY, timeoutNanos, answers::add);
         try {
-            return answer.get(2 * timeoutNanos, TimeUnit.NANOSECONDS);
-        } catch (TimeoutException late) {
-            return new PeerAnswer.Failed("timed out waiting for a response");
+            PeerAnswer answer = answers.poll(2 * timeoutNanos, TimeUnit.NANOSECONDS);
+            return answer != null ? answer : new PeerAnswer.Failed("timed out waiting for a response");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return new PeerAnswer.Failed("interrupted");
-        } catch (ExecutionException impossible) {
-            throw new IllegalStateException("the response future failed unexpectedly", impossible);
         }
     }
 }

@@ -21,15 +21,7 @@ import java.util.function.Consumer;
  * Lease renewals and TTL queries, which only the leader can serve: handled locally on the leader, otherwise forwarded
  * to it. Call on the given event loop; each callback runs once, on that loop.
  */
-public final class LeaderLeases {
-
-    private final LocalMember member;
-    private final LeaderCalls leader;
-
-    public LeaderLeases(LocalMember member, LeaderCalls leader) {
-        this.member = member;
-        this.leader = leader;
-    }
+public record LeaderLeases(LocalMember member, LeaderCalls leader) {
 
     /**
      * Resets a lease to its full TTL and reports that TTL in seconds. A missing or expired lease is rejected as not

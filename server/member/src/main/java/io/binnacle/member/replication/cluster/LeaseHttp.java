@@ -25,17 +25,11 @@ import java.util.function.Consumer;
  * Serves the lease requests that followers forward to the leader: etcd's {@code /leases} and {@code /leases/internal},
  * and our {@link RenewalBatch}.
  */
-final class LeaseHttp {
+record LeaseHttp(LocalMember member) {
 
     private static final int BODY_BYTES_MAX = 64 * 1024;
     private static final String NOT_PRIMARY = "not a primary lessor";
     private static final String NOT_FOUND = "lease not found";
-
-    private final LocalMember member;
-
-    LeaseHttp(LocalMember member) {
-        this.member = member;
-    }
 
     void renew(HttpExchange exchange) {
         this.<LeaseKeepAliveRequest>read(
@@ -126,8 +120,7 @@ final class LeaseHttp {
             }
             case Reply.Refused(Refusal why)
             when why == Refusal.LEASE_NOT_FOUND -> PeerHttp.error(exchange, 404, NOT_FOUND);
-            case Reply.Refused<LeaseTimes> unused -> PeerHttp.error(exchange, 500, NOT_PRIMARY);
-            case Reply.Unreachable<LeaseTimes> unused -> PeerHttp.error(exchange, 500, NOT_PRIMARY);
+            case Reply<LeaseTimes> unused -> PeerHttp.error(exchange, 500, NOT_PRIMARY);
         }
     }
 

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * The requests between members that bypass the Raft log. Thread-safe and non-blocking; each callback runs once, on
  * any thread, at the latest shortly after the timeout.
  */
-public final class OtherMembers {
+public record OtherMembers(PeerCalls calls) {
 
     static final Metadata PROTOBUF = Metadata.of("Content-Type", "application/protobuf");
 
@@ -39,12 +39,6 @@ public final class OtherMembers {
      * @param keys attached keys, if requested
      */
     public record LeaseTimes(long ttlSeconds, long grantedSeconds, List<Bytes> keys) {}
-
-    private final PeerCalls calls;
-
-    public OtherMembers(PeerCalls calls) {
-        this.calls = calls;
-    }
 
     /** Parses a response; throws if it is unusable. */
     private interface Reading<T> {

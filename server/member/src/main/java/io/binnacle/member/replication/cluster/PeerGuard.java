@@ -9,17 +9,9 @@ import io.binnacle.rpc.Metadata;
  * Guards the peer routes that do what a client needs an administrator's rights for. They know no users, so where
  * clients must identify themselves, a peer must show a verified certificate. Thread-safe.
  */
-public final class PeerGuard {
+public record PeerGuard(LocalMember member, boolean clientsNeedCertificates) {
 
     private static final String CLUSTER = "X-Etcd-Cluster-ID";
-
-    private final LocalMember member;
-    private final boolean clientsNeedCertificates;
-
-    public PeerGuard(LocalMember member, boolean clientsNeedCertificates) {
-        this.member = member;
-        this.clientsNeedCertificates = clientsNeedCertificates;
-    }
 
     /** The headers that a request to a guarded route must carry. */
     public static Metadata headers(long clusterId) {

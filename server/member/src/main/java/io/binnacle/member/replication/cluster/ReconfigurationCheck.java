@@ -5,6 +5,7 @@ import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.commands.Membership;
 import io.binnacle.member.state.commands.Refusal;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,19 +56,17 @@ record ReconfigurationCheck(
 
     /** Counts the voters that have published themselves, excluding the given id; 0 excludes none. */
     private int started(long but) {
-        int started = 0;
-        for (Member member : cluster.members()) {
-            if (!member.learner() && member.id() != but && !member.name().isEmpty()) started++;
-        }
-        return started;
+        return voters(member -> member.id() != but && !member.name().isEmpty());
     }
 
     private int connected() {
-        int connected = 0;
-        for (Member member : cluster.members()) {
-            if (!member.learner() && (member.id() == self || isHealthy(member.id()))) connected++;
-        }
-        return connected;
+        return voters(member -> member.id() == self || isHealthy(member.id()));
+    }
+
+    private int voters(Predicate<Member> which) {
+        return (int) cluster.members().stream()
+                .filter(member -> !member.learner() && which.test(member))
+                .count();
     }
 
     private boolean isHealthy(long id) {

@@ -1,6 +1,7 @@
 package io.binnacle.member.replication.consensus;
 
 import io.binnacle.member.state.commands.Refusal;
+import java.util.function.Consumer;
 
 /** A reader waiting for the published state to be recent enough. Called back once, on any thread. */
 public interface LinearizableRead {
@@ -15,4 +16,19 @@ public interface LinearizableRead {
 
     /** The read cannot be served in time. */
     void refused(Refusal why);
+
+    /** A reader with a function for each outcome. */
+    static LinearizableRead of(Runnable ready, Consumer<Refusal> refused) {
+        return new LinearizableRead() {
+            @Override
+            public void ready() {
+                ready.run();
+            }
+
+            @Override
+            public void refused(Refusal why) {
+                refused.accept(why);
+            }
+        };
+    }
 }

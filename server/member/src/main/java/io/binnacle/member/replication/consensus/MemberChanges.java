@@ -20,6 +20,7 @@ import io.binnacle.raft.core.RaftNode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +61,7 @@ public final class MemberChanges {
     /** This member's changes that were submitted to the core; some may already have completed. */
     private final List<Change> taken = new ArrayList<>();
 
-    private ChangeCheck check = change -> null;
+    private Function<ConfChange, @Nullable Refusal> check = change -> null;
 
     /** {@code whyLost} gives the failure reason for a lost change from the time the core accepted it. */
     MemberChanges(
@@ -79,7 +80,8 @@ public final class MemberChanges {
         this.whyLost = whyLost;
     }
 
-    public void check(ChangeCheck next) {
+    /** Sets the leader's last word on a change, which is asked when all earlier ones are applied. Null admits it. */
+    public void check(Function<ConfChange, @Nullable Refusal> next) {
         check = next;
     }
 
@@ -130,7 +132,7 @@ public final class MemberChanges {
     private @Nullable Refusal refusal(Change change) {
         if (!Leadership.stands(change.proposal().term(), raft)) return Refusal.NOT_LEADER;
         if (!change.isWanted()) return Refusal.CANCELED;
-        return raft.role() == Role.LEADER ? check.refusal(change.change()) : null;
+        return raft.role() == Role.LEADER ? check.apply(change.change()) : null;
     }
 
     private StepResult submit(Change change) {

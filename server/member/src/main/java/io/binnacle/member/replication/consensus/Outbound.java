@@ -9,21 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Routes the core's messages to other members. Part of the consensus agent. */
-public final class Outbound {
-
-    private final long self;
-    private final Transport transport;
-    private final SnapshotTransfers transfers;
-    private final HeartbeatWatch heartbeats;
-    private final StandbyGate gate;
-
-    Outbound(long self, Transport transport, SnapshotTransfers transfers, HeartbeatWatch heartbeats, StandbyGate gate) {
-        this.self = self;
-        this.transport = transport;
-        this.transfers = transfers;
-        this.heartbeats = heartbeats;
-        this.gate = gate;
-    }
+public record Outbound(
+        long self, Transport transport, SnapshotTransfers transfers, HeartbeatWatch heartbeats, StandbyGate gate) {
 
     /** Sends the messages addressed to other members; the rest are routed separately. */
     void send(List<Message> messages) {

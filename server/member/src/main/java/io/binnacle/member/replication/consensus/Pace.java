@@ -3,7 +3,6 @@ package io.binnacle.member.replication.consensus;
 import io.binnacle.base.text.GoDuration;
 import io.binnacle.io.Clock;
 import io.binnacle.member.state.commands.Member;
-import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.member.state.config.MemberSetup;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -104,19 +103,11 @@ final class Pace {
             return;
         }
         asking = true;
-        reads.add(
-                new LinearizableRead() {
-                    @Override
-                    public void ready() {
-                        doubtful = false;
-                        asking = false;
-                    }
-
-                    @Override
-                    public void refused(Refusal why) {
-                        asking = false; // retried on the next tick
-                    }
-                },
-                clock.nanoTime() + electionTicks * tickNanos);
+        Runnable confirmed = () -> {
+            doubtful = false;
+            asking = false;
+        };
+        // A refused read is retried on the next tick.
+        reads.add(LinearizableRead.of(confirmed, why -> asking = false), clock.nanoTime() + electionTicks * tickNanos);
     }
 }

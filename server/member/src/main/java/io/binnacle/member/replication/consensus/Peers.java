@@ -5,10 +5,8 @@ import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.commands.Membership;
 import io.binnacle.raft.NodeId;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** Keeps the transport's peers in sync with the membership. Part of the consensus agent. */
@@ -35,10 +33,8 @@ public final class Peers {
 
     /** Replaces the whole membership, disconnecting peers that are not in it. */
     void replace(Membership.State now) {
-        Set<Long> present = new HashSet<>();
-        for (Member member : now.members()) present.add(member.id());
         for (long id : List.copyOf(urls.keySet())) {
-            if (!present.contains(id)) forget(id);
+            if (now.member(id) == null) forget(id);
         }
         now.members().forEach(this::reach);
     }
@@ -54,11 +50,9 @@ public final class Peers {
 
     /** The number of reachable peers. */
     int active() {
-        int active = 0;
-        for (long id : urls.keySet()) {
-            if (transport.activeSince(id) != Transport.INACTIVE) active++;
-        }
-        return active;
+        return (int) urls.keySet().stream()
+                .filter(id -> transport.activeSince(id) != Transport.INACTIVE)
+                .count();
     }
 
     private void reach(Member member) {

@@ -4,7 +4,6 @@ import io.binnacle.base.Bytes;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Waker;
 import io.binnacle.member.replication.applyloop.Proposal;
-import io.binnacle.member.replication.consensus.ChangeCheck;
 import io.binnacle.member.replication.consensus.Consensus;
 import io.binnacle.member.replication.consensus.Departure;
 import io.binnacle.member.replication.consensus.Leadership;
@@ -27,6 +26,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -96,17 +96,7 @@ public final class RaftControl {
 
     /** The same, with a function for each outcome. */
     public void readBarrier(Runnable ready, Consumer<Refusal> refused) {
-        readBarrier(new LinearizableRead() {
-            @Override
-            public void ready() {
-                ready.run();
-            }
-
-            @Override
-            public void refused(Refusal why) {
-                refused.accept(why);
-            }
-        });
+        readBarrier(LinearizableRead.of(ready, refused));
     }
 
     /**
@@ -163,7 +153,7 @@ public final class RaftControl {
     }
 
     /** Sets what this member, as the leader, asks of a change that is about to enter the log. Call before it runs. */
-    public void checkChanges(ChangeCheck check) {
+    public void checkChanges(Function<ConfChange, @Nullable Refusal> check) {
         consensus.changes().check(check);
     }
 

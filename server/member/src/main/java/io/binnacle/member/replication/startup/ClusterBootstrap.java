@@ -128,24 +128,23 @@ final class ClusterBootstrap {
         List<String> own =
                 setup.cluster().initialCluster().get(setup.attributes().name());
         if (own != null) return own;
-        throw new StartError(
+        throw nameIsMissing();
+    }
+
+    private StartError nameIsMissing() {
+        return new StartError(
                 "couldn't find local name \"" + setup.attributes().name() + "\" in the initial cluster configuration");
     }
 
     private void checkDistinct() throws StartError {
         Set<String> seen = new HashSet<>();
-        for (List<String> urls : setup.cluster().initialCluster().values()) {
+        Map<String, List<String>> all = setup.cluster().initialCluster();
+        for (List<String> urls : all.values()) {
             for (String url : urls) {
-                if (!seen.add(url)) throw new StartError("initial cluster " + clusterText() + " has duplicate url");
+                if (!seen.add(url))
+                    throw new StartError("initial cluster " + MemberSetup.Cluster.text(all) + " has duplicate url");
             }
         }
-    }
-
-    private String clusterText() {
-        List<String> pairs = new ArrayList<>();
-        new TreeMap<>(setup.cluster().initialCluster())
-                .forEach((name, urls) -> urls.forEach(url -> pairs.add(name + "=" + url)));
-        return String.join(",", pairs);
     }
 
     private void checkAdvertised(List<String> ownUrls) throws StartError {
@@ -238,10 +237,7 @@ final class ClusterBootstrap {
             throw new StartError("membership: too many learner members in cluster");
         }
         Member self = byName.get(setup.attributes().name());
-        if (self == null) {
-            throw new StartError("couldn't find local name \""
-                    + setup.attributes().name() + "\" in the initial cluster configuration");
-        }
+        if (self == null) throw nameIsMissing();
         if (self.hasRun()) losses.raiseEmpty(found.clusterId(), found.members());
         checkNeverRan(self);
         if (setup.attributes().standby() && !self.learner()) {

@@ -2,7 +2,7 @@ package io.binnacle.member.replication.startup;
 
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
-import io.binnacle.io.DiskFile;
+import io.binnacle.wal.WalReading;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,21 +11,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A member's data directory, and its preparation at startup. */
-public final class DataDirectory {
+/** A member's data directory and that of its WAL, which may lie elsewhere, and their preparation at startup. */
+public record DataDirectory(Disk disk, Path root, Path wal) {
 
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
-
-    private final Disk disk;
-    private final Path root;
-    private final Path wal;
-
-    /** Takes the data directory and the WAL directory, which may be located elsewhere. */
-    public DataDirectory(Disk disk, Path root, Path wal) {
-        this.disk = disk;
-        this.root = root;
-        this.wal = wal;
-    }
 
     private Path member() {
         return root.resolve(DataLayout.MEMBER);
@@ -33,10 +22,6 @@ public final class DataDirectory {
 
     Path snap() {
         return root.resolve(DataLayout.SNAP);
-    }
-
-    Path wal() {
-        return wal;
     }
 
     Path db() {
@@ -50,11 +35,7 @@ public final class DataDirectory {
 
     /** Whether a WAL exists, meaning the directory belongs to an existing member. */
     public boolean hasLog() throws IOException {
-        if (!disk.isDirectory(wal)) return false;
-        for (String name : disk.list(wal)) {
-            if (name.endsWith(".wal")) return true;
-        }
-        return false;
+        return WalReading.exists(disk, wal);
     }
 
     /**
@@ -118,9 +99,7 @@ public final class DataDirectory {
                     failed);
         }
         try {
-            try (DiskFile file = disk.open(probe, Disk.Open.CREATE_OR_TRUNCATE)) {
-                file.size();
-            }
+            disk.open(probe, Disk.Open.CREATE_OR_TRUNCATE).close();
             disk.delete(probe);
         } catch (IOException failed) {
             throw new StartError(what + ": " + failed.getMessage(), failed);

@@ -14,19 +14,9 @@ import org.slf4j.LoggerFactory;
  * Puts another database in the place of a damaged one, while the member is closed. One rename does it, so the directory
  * has a database that fits its log at every moment. A swap that a crash has cut short is done again.
  */
-final class DatabaseSwap {
+record DatabaseSwap(Disk disk, MemberSetup setup, DataDirectory directory) {
 
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseSwap.class);
-
-    private final Disk disk;
-    private final MemberSetup setup;
-    private final DataDirectory directory;
-
-    DatabaseSwap(Disk disk, MemberSetup setup, DataDirectory directory) {
-        this.disk = disk;
-        this.setup = setup;
-        this.directory = directory;
-    }
 
     /** Takes a database that the member has fetched. Deletes one that is unfinished, or older than the log's start. */
     void takeFetched() throws IOException {

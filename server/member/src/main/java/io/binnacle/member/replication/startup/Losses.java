@@ -7,7 +7,6 @@ import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.config.MemberSetup;
 import io.binnacle.member.state.config.Pod;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
@@ -100,8 +99,6 @@ public record Losses(MemberSetup setup) {
     }
 
     private static List<String> urlsOf(List<Member> members) {
-        List<String> urls = new ArrayList<>();
-        for (Member member : members) urls.addAll(member.peerUrls());
-        return urls;
+        return members.stream().flatMap(member -> member.peerUrls().stream()).toList();
     }
 }

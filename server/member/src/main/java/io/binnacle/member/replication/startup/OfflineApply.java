@@ -17,8 +17,6 @@ import io.binnacle.member.state.commands.Leases;
 import io.binnacle.member.state.commands.MemberCounts;
 import io.binnacle.member.state.commands.Membership;
 import io.binnacle.member.state.commands.Quota;
-import io.binnacle.member.state.commands.SemVer;
-import io.binnacle.mvcc.EventBatch;
 import io.binnacle.mvcc.KvExecutor;
 import io.binnacle.mvcc.MvccConfig;
 import io.binnacle.mvcc.MvccStore;
@@ -33,19 +31,7 @@ import java.util.List;
  */
 public final class OfflineApply {
     /** Nobody watches, and no time passes. */
-    private static final ApplyEvents UNHEARD = new ApplyEvents() {
-        @Override
-        public void changed(EventBatch batch) {}
-
-        @Override
-        public void quotaExceeded() {}
-
-        @Override
-        public void snapshotNeeded() {}
-
-        @Override
-        public void clusterVersionChanged(SemVer version) {}
-    };
+    private static final ApplyEvents UNHEARD = new ApplyEvents() {};
 
     private OfflineApply() {}
 

@@ -11,26 +11,24 @@ public final class StartError extends Exception {
     private static final int REFUSED = 1;
     private static final int PANIC = 2;
 
-    private final int exitCode;
     private final String file;
     private final transient @Nullable Loss loss;
 
     public StartError(String message) {
-        this(message, null, REFUSED, "", null);
+        this(message, null, "", null);
     }
 
     /** Creates the error that a rejoin can cure. */
     StartError(Loss loss) {
-        this(loss.evidence(), null, REFUSED, "", loss);
+        this(loss.evidence(), null, "", loss);
     }
 
     public StartError(String message, Throwable cause) {
-        this(message, cause, REFUSED, "", null);
+        this(message, cause, "", null);
     }
 
-    private StartError(String message, @Nullable Throwable cause, int exitCode, String file, @Nullable Loss loss) {
+    private StartError(String message, @Nullable Throwable cause, String file, @Nullable Loss loss) {
         super(message, cause);
-        this.exitCode = exitCode;
         this.file = file;
         this.loss = loss;
     }
@@ -38,7 +36,7 @@ public final class StartError extends Exception {
     /** Creates the error for a database that cannot be opened, a case in which etcd panics. */
     static StartError database(Path file, Throwable cause) {
         return new StartError(
-                "failed to open database " + file + ": " + cause.getMessage(), cause, PANIC, file.toString(), null);
+                "failed to open database " + file + ": " + cause.getMessage(), cause, file.toString(), null);
     }
 
     /** The file that could not be opened; empty for other errors. */
@@ -53,6 +51,6 @@ public final class StartError extends Exception {
 
     /** The process exit code, matching etcd's. */
     public int exitCode() {
-        return exitCode;
+        return file.isEmpty() ? REFUSED : PANIC;
     }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * What the guard asks on other members' peer ports. Each callback runs once, on the core thread, and gets null if no
  * usable answer came.
  */
-final class PeerQueries {
+record PeerQueries(LocalMember member, PeerCalls calls, Duty duty) {
 
     /** Long enough for a first handshake on a busy machine, whatever the election timeout. */
     private static final long TIMEOUT_NANOS = 5_000_000_000L;
@@ -27,16 +27,6 @@ final class PeerQueries {
     private interface Reading<T> {
         @Nullable
         T of(Answered answer) throws IOException;
-    }
-
-    private final LocalMember member;
-    private final PeerCalls calls;
-    private final Duty duty;
-
-    PeerQueries(LocalMember member, PeerCalls calls, Duty duty) {
-        this.duty = duty;
-        this.member = member;
-        this.calls = calls;
     }
 
     void report(long peer, List<String> urls, Consumer<@Nullable PeerReport> then) {

@@ -11,22 +11,11 @@ import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;
 import java.io.IOException;
 
-/** Serves this member's {@link PeerReport}. Thread-safe. */
-public final class ProgressRoute implements HttpHandler {
+/** Serves this member's {@link PeerReport}, and passes all other requests to {@code otherwise}. Thread-safe. */
+public record ProgressRoute(LocalMember member, AmnesiaGuard guard, HttpHandler otherwise) implements HttpHandler {
 
     /** Where it answers. */
     public static final String PATH = "/binnacle/progress";
-
-    private final LocalMember member;
-    private final AmnesiaGuard guard;
-    private final HttpHandler otherwise;
-
-    /** Passes all other requests to {@code otherwise}. */
-    public ProgressRoute(LocalMember member, AmnesiaGuard guard, HttpHandler otherwise) {
-        this.member = member;
-        this.guard = guard;
-        this.otherwise = otherwise;
-    }
 
     /** The id of the member that sent this response; 0 if it is not from this route. */
     public static long memberIn(PeerAnswer response) {

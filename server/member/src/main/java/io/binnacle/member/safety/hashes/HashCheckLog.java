@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /** The lines that etcd logs in its hash checks, which operators' alerts may look for. */
 record HashCheckLog(long self) {
@@ -158,11 +159,7 @@ record HashCheckLog(long self) {
     private void logMismatch(KeysHash own, List<PeerHash> peers, List<Long> blamed) {
         boolean identified = !blamed.equals(HashVerdict.UNIDENTIFIED);
         if (!identified) {
-            LOG.atError()
-                    .addKeyValue("leader-id", Member.hex(self))
-                    .addKeyValue("leader-revision", own.revision())
-                    .addKeyValue("leader-compact-revision", own.compacted())
-                    .addKeyValue("leader-hash", Integer.toUnsignedLong(own.hash()))
+            mismatch(own)
                     .log("Detected compaction hash mismatch but cannot identify the corrupted members, "
                             + "so intentionally set the memberID as 0");
         }
@@ -174,11 +171,7 @@ record HashCheckLog(long self) {
         }
         groups.forEach((hash, members) -> {
             if (identified && !blamed.containsAll(members)) return;
-            LOG.atError()
-                    .addKeyValue("leader-id", Member.hex(self))
-                    .addKeyValue("leader-revision", own.revision())
-                    .addKeyValue("leader-compact-revision", own.compacted())
-                    .addKeyValue("leader-hash", Integer.toUnsignedLong(own.hash()))
+            mismatch(own)
                     .addKeyValue("peer-hash", Integer.toUnsignedLong(hash))
                     .addKeyValue(
                             "peer-ids",
@@ -186,5 +179,13 @@ record HashCheckLog(long self) {
                     .addKeyValue("quorum-exist", identified)
                     .log("Detected compaction hash mismatch");
         });
+    }
+
+    private LoggingEventBuilder mismatch(KeysHash own) {
+        return LOG.atError()
+                .addKeyValue("leader-id", Member.hex(self))
+                .addKeyValue("leader-revision", own.revision())
+                .addKeyValue("leader-compact-revision", own.compacted())
+                .addKeyValue("leader-hash", Integer.toUnsignedLong(own.hash()));
     }
 }

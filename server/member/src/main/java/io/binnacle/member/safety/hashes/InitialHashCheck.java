@@ -4,10 +4,9 @@ import io.binnacle.member.replication.cluster.PeerCalls;
 import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.Member;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,25 +33,14 @@ public final class InitialHashCheck {
                 .addKeyValue("timeout", limitNanos / (double) TimeUnit.SECONDS.toNanos(1) + "s")
                 .log("starting initial corruption check");
         KeysHash own = KeysHash.of(member.database().hash(0));
-        CompletableFuture<List<PeerHash>> answers = new CompletableFuture<>();
+        BlockingQueue<List<PeerHash>> answers = new ArrayBlockingQueue<>(1);
         List<Member> members = member.membership().members();
-        HashPoll.plain(member, calls).ask(members, own.revision(), answers::complete);
-        List<PeerHash> peers = await(answers, 2 * limitNanos);
+        HashPoll.plain(member, calls).ask(members, own.revision(), answers::add);
+        List<PeerHash> peers = answers.poll(2 * limitNanos, TimeUnit.NANOSECONDS);
+        if (peers == null) peers = List.of(); // unresponsive members do not prevent startup
         new HashCheckLog(member.id()).atStart(own, peers);
         HashVerdict verdict = new HashVote(members, peers).judge(new HashVote.Own(member.id(), own));
         if (verdict.kind() == HashVerdict.Kind.UNCLEAR) return before;
         return verdict.isSound() ? "" : id + " found data inconsistency with peers at revision " + own.revision();
-    }
-
-    /** Unresponsive members do not prevent startup. */
-    private static List<PeerHash> await(CompletableFuture<List<PeerHash>> answers, long limitNanos)
-            throws InterruptedException {
-        try {
-            return answers.get(limitNanos, TimeUnit.NANOSECONDS);
-        } catch (TimeoutException late) {
-            return List.of();
-        } catch (ExecutionException impossible) {
-            throw new IllegalStateException("collecting the responses failed unexpectedly", impossible);
-        }
     }
 }

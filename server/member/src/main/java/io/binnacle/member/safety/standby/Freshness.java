@@ -4,7 +4,6 @@ import io.binnacle.member.replication.cluster.Duty;
 import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.raft.core.Status;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,10 +78,7 @@ public final class Freshness extends Duty {
     private void read(@Nullable Status status) {
         if (status == null || !status.hearsLeader()) return;
         long began = member.clock().nanoTime();
-        Consumer<Boolean> ended = await(served -> {
-            if (served) pending = new Read(began, member.published().appliedIndex());
-        });
-        member.raft().readBarrier(() -> ended.accept(true), why -> ended.accept(false));
+        afterRead(() -> pending = new Read(began, member.published().appliedIndex()));
     }
 
     @Override

@@ -91,14 +91,7 @@ public final class RollbackWatch extends Duty {
     @Override
     protected void round() {
         Member leader = member.membership().member(member.raft().leadership().leader());
-        if (leader != null) whenCaughtUp(new Comparison(leader)::begin);
-    }
-
-    private void whenCaughtUp(Runnable then) {
-        Consumer<Boolean> ended = await(served -> {
-            if (served) then.run();
-        });
-        member.raft().readBarrier(() -> ended.accept(true), why -> ended.accept(false));
+        if (leader != null) afterRead(new Comparison(leader)::begin);
     }
 
     @Override
@@ -137,7 +130,7 @@ public final class RollbackWatch extends Duty {
                         if (theirs == null) {
                             next();
                         } else {
-                            whenCaughtUp(() -> hashOwn(theirs));
+                            afterRead(() -> hashOwn(theirs));
                         }
                     }));
         }

@@ -126,7 +126,7 @@ public final class Applier {
             case CLUSTER_VERSION_SET, CLUSTER_MEMBER_ATTR_SET, DOWNGRADE_INFO_SET ->
                 new Applied(cluster.apply(kind, request));
             case LEGACY -> new Applied(cluster.applyLegacy(OddText.parse(request, Request.parser())));
-            case NONE, RANGE, DOWNGRADE_VERSION_TEST -> new Applied(new Outcome.Done(0, Bytes.EMPTY));
+            case NONE, RANGE, DOWNGRADE_VERSION_TEST -> new Applied(Outcome.OK);
             default -> new Applied(authCommands.apply(index, kind, request, who, nowNanos));
         };
     }
@@ -162,7 +162,7 @@ public final class Applier {
         return switch (store.compact(at)) {
             case CompactionAnswer.Started(CompactionJob job) -> {
                 LOG.atInfo().addKeyValue("revision", at).log("compact tree index");
-                yield new Applied(new Outcome.Done(0, Bytes.EMPTY), compaction.physical() ? job : null);
+                yield new Applied(Outcome.OK, compaction.physical() ? job : null);
             }
             case CompactionAnswer.Compacted(CompactionJob unfinished) ->
                 new Applied(new Outcome.Refused(Refusal.COMPACTED), compaction.physical() ? unfinished : null);
@@ -176,13 +176,8 @@ public final class Applier {
         boolean room = quota.admits(Quota.LEASE_BYTES);
         Outcome outcome = switch (leases.grant(request.getID(), request.getTTL(), nowNanos)) {
             case Leases.Grant.Granted(long ttl) ->
-                new Outcome.Done(
-                        0,
-                        Bytes.of(LeaseGrantResponse.newBuilder()
-                                .setID(request.getID())
-                                .setTTL(ttl)
-                                .build()
-                                .toByteArray()));
+                Outcome.of(
+                        LeaseGrantResponse.newBuilder().setID(request.getID()).setTTL(ttl));
             case Leases.Grant.Denied(Refusal why) -> new Outcome.Refused(why);
         };
         return afterWrite(outcome, room);
@@ -202,7 +197,7 @@ public final class Applier {
         EventBatch batch = txn.end();
         leases.end(lease);
         if (!batch.isEmpty()) events.changed(batch);
-        return new Outcome.Done(0, Bytes.EMPTY);
+        return Outcome.OK;
     }
 
     private Applied leaseCheckpoint(LeaseCheckpointRequest request) {
@@ -210,7 +205,7 @@ public final class Applier {
         boolean persist = version != null && !version.isBelow(CHECKPOINTS_STORED_FROM);
         request.getCheckpointsList()
                 .forEach(checkpoint -> leases.checkpoint(checkpoint.getID(), checkpoint.getRemainingTTL(), persist));
-        return new Applied(new Outcome.Done(0, Bytes.EMPTY));
+        return new Applied(Outcome.OK);
     }
 
     private Applied alarm(AlarmRequest request) {
@@ -233,7 +228,7 @@ public final class Applier {
                 return refused(Refusal.UNKNOWN_METHOD);
             }
         }
-        return new Applied(new Outcome.Done(0, Bytes.of(response.build().toByteArray())));
+        return new Applied(Outcome.of(response));
     }
 
     private Permissions permissions() {

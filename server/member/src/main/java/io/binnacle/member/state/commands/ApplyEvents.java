@@ -11,16 +11,16 @@ public interface ApplyEvents {
     default void decoded(Txn txn) {}
 
     /** A transaction changed keys. The changes must not be visible to readers until the batch's view is published. */
-    void changed(EventBatch batch);
+    default void changed(EventBatch batch) {}
 
     /** The store is about to be compacted. */
     default void compacting(MvccStore store) {}
 
     /** A write was applied while the database is over its quota, and no alarm has been raised yet. */
-    void quotaExceeded();
+    default void quotaExceeded() {}
 
     /** The cluster version was lowered: a snapshot on disk is needed before the members change. */
-    void snapshotNeeded();
+    default void snapshotNeeded() {}
 
-    void clusterVersionChanged(SemVer version);
+    default void clusterVersionChanged(SemVer version) {}
 }

@@ -1,7 +1,6 @@
 package io.binnacle.member.state.commands;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Message;
 import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.authpb.Role;
 import io.binnacle.api.authpb.User;
@@ -35,15 +34,7 @@ import org.jspecify.annotations.Nullable;
  * Handles entries that manage or query users and roles: checks permissions, applies the changes and builds the
  * responses. Apply agent only.
  */
-final class AuthCommands {
-
-    private static final Outcome OK = new Outcome.Done(0, Bytes.EMPTY);
-
-    private final AuthStore store;
-
-    AuthCommands(AuthStore store) {
-        this.store = store;
-    }
+record AuthCommands(AuthStore store) {
 
     /**
      * Applies a request of any kind from {@code AUTH_ENABLE} to {@code AUTH_ROLE_REVOKE_PERMISSION}.
@@ -119,13 +110,15 @@ final class AuthCommands {
             case AUTH_ROLE_GET ->
                 role(OddText.parse(request, AuthRoleGetRequest.parser()).getRole(), view);
             case AUTH_USER_LIST ->
-                shown(AuthUserListResponse.newBuilder()
+                Outcome.of(AuthUserListResponse.newBuilder()
                         .addAllUsers(names(view.users().keySet())));
             case AUTH_ROLE_LIST ->
-                shown(AuthRoleListResponse.newBuilder()
+                Outcome.of(AuthRoleListResponse.newBuilder()
                         .addAllRoles(names(view.roles().keySet())));
             case AUTH_STATUS ->
-                shown(AuthStatusResponse.newBuilder().setEnabled(view.enabled()).setAuthRevision(view.revision()));
+                Outcome.of(AuthStatusResponse.newBuilder()
+                        .setEnabled(view.enabled())
+                        .setAuthRevision(view.revision()));
             default -> throw new IllegalArgumentException("not a user or role request: " + kind);
         };
     }
@@ -139,9 +132,9 @@ final class AuthCommands {
         User user = view.users().get(request.getName());
         if (user == null) return new Outcome.Refused(Refusal.AUTHENTICATION_FAILED);
         if (user.getOptions().getNoPassword()) return new Outcome.Refused(Refusal.NO_PASSWORD_USER);
-        if (request.getSimpleToken().isEmpty()) return OK;
+        if (request.getSimpleToken().isEmpty()) return Outcome.OK;
         String token = store.tokens().assign(request.getSimpleToken(), index, request.getName(), nowNanos);
-        return shown(AuthenticateResponse.newBuilder().setToken(token));
+        return Outcome.of(AuthenticateResponse.newBuilder().setToken(token));
     }
 
     /** A user who was deleted or whose password has changed must log in again. */
@@ -153,7 +146,7 @@ final class AuthCommands {
     private static Outcome user(String name, AuthView view) {
         User user = view.users().get(name);
         if (user == null) return new Outcome.Refused(Refusal.USER_NOT_FOUND);
-        return shown(AuthUserGetResponse.newBuilder().addAllRoles(names(user.getRolesList())));
+        return Outcome.of(AuthUserGetResponse.newBuilder().addAllRoles(names(user.getRolesList())));
     }
 
     private static Outcome role(String name, AuthView view) {
@@ -167,19 +160,15 @@ final class AuthCommands {
         } else {
             response.addAllPerm(role.getKeyPermissionList());
         }
-        return shown(response);
+        return Outcome.of(response);
     }
 
     private static Outcome changed(@Nullable Refusal refusal) {
-        return refusal == null ? OK : new Outcome.Refused(refusal);
+        return refusal == null ? Outcome.OK : new Outcome.Refused(refusal);
     }
 
     /** Converts names to a form that clients can decode. */
     private static List<String> names(Collection<String> names) {
         return names.stream().map(RawText::shown).toList();
-    }
-
-    private static Outcome shown(Message.Builder response) {
-        return new Outcome.Done(0, Bytes.of(response.build().toByteArray()));
     }
 }

@@ -20,7 +20,6 @@ import org.slf4j.LoggerFactory;
 final class ClusterCommands {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterCommands.class);
-    private static final Outcome OK = new Outcome.Done(0, Bytes.EMPTY);
     private static final Pattern LEGACY_ATTRIBUTES = Pattern.compile("/0/members/([0-9a-fA-F]{1,16})/attributes");
     private static final String LEGACY_VERSION = "/0/version";
 
@@ -51,7 +50,7 @@ final class ClusterCommands {
             }
             default -> throw new IllegalArgumentException("not a cluster request: " + kind);
         }
-        return OK;
+        return Outcome.OK;
     }
 
     /**
@@ -62,11 +61,11 @@ final class ClusterCommands {
         Matcher attributes = LEGACY_ATTRIBUTES.matcher(request.getPath());
         if (request.getMethod().equals("PUT") && attributes.matches()) {
             setLegacyAttributes(Long.parseUnsignedLong(attributes.group(1), 16), request.getVal());
-            return OK;
+            return Outcome.OK;
         }
         if (request.getMethod().equals("PUT") && request.getPath().equals(LEGACY_VERSION)) {
             setVersion(request.getVal());
-            return OK;
+            return Outcome.OK;
         }
         if (!toldOfOldStore) {
             LOG.atWarn()
@@ -75,7 +74,7 @@ final class ClusterCommands {
                     .log("a member serves the v2 API; v2 keys are not stored on this member");
         }
         toldOfOldStore = true; // log once: these can arrive twice a second
-        return OK;
+        return Outcome.OK;
     }
 
     private void setLegacyAttributes(long id, String json) {

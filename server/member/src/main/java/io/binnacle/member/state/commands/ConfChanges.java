@@ -21,20 +21,9 @@ import org.jspecify.annotations.Nullable;
  * Applies membership change entries: validates them against the current members, stores the result and returns the
  * change to pass to the consensus core. Apply agent only.
  */
-public final class ConfChanges {
+public record ConfChanges(Membership membership, Backend backend, int learnersMax) {
 
     private static final Bytes CONF_STATE = Bytes.utf8("confState");
-
-    private final Membership membership;
-    private final Backend backend;
-    private final int learnersMax;
-
-    /** {@code learnersMax}: the maximum number of learners. */
-    public ConfChanges(Membership membership, Backend backend, int learnersMax) {
-        this.membership = membership;
-        this.backend = backend;
-        this.learnersMax = learnersMax;
-    }
 
     /**
      * The result of a membership change.
@@ -50,7 +39,7 @@ public final class ConfChanges {
         Refusal refusal = carryOut(index, change);
         if (refusal == null) {
             storeConfState();
-            return new Applied(change, change.id(), new Outcome.Done(0, Bytes.EMPTY));
+            return new Applied(change, change.id(), Outcome.OK);
         }
         ConfChange nobody = new ConfChange(change.id(), change.idSet(), change.type(), NodeId.NONE, change.context());
         return new Applied(nobody, change.id(), new Outcome.Refused(refusal));

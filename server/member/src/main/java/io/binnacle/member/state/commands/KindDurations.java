@@ -1,31 +1,22 @@
 package io.binnacle.member.state.commands;
 
 import io.binnacle.api.kv.RaftRequest.Kind;
-import io.binnacle.base.Check;
 import io.binnacle.base.Histogram;
-import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Lazily created duration histograms, by request kind and success or failure. Thread-safe. */
 public final class KindDurations {
 
     private final Supplier<Histogram> empty;
-    private final Map<Kind, AtomicReference<@Nullable Histogram>> succeeded = slots();
-    private final Map<Kind, AtomicReference<@Nullable Histogram>> failed = slots();
+    private final Map<Kind, Histogram> succeeded = new ConcurrentHashMap<>();
+    private final Map<Kind, Histogram> failed = new ConcurrentHashMap<>();
 
     KindDurations(Supplier<Histogram> empty) {
         this.empty = empty;
-    }
-
-    /** Filled once and read-only afterwards, so lookups need no lock. */
-    private static Map<Kind, AtomicReference<@Nullable Histogram>> slots() {
-        Map<Kind, AtomicReference<@Nullable Histogram>> slots = new EnumMap<>(Kind.class);
-        for (Kind kind : Kind.values()) slots.put(kind, new AtomicReference<>());
-        return slots;
     }
 
     /** Visits each histogram that has observations. */
@@ -36,26 +27,15 @@ public final class KindDurations {
     }
 
     public void observe(Kind kind, boolean success, long nanos) {
-        AtomicReference<@Nullable Histogram> slot = Check.present((success ? succeeded : failed).get(kind));
-        Histogram histogram = slot.get();
-        if (histogram == null) {
-            slot.compareAndSet(null, empty.get());
-            histogram = Check.present(slot.get());
-        }
+        Map<Kind, Histogram> byKind = success ? succeeded : failed;
+        Histogram histogram = byKind.get(kind); // unlike computeIfAbsent, this never locks
+        if (histogram == null) histogram = byKind.computeIfAbsent(kind, unused -> empty.get());
         histogram.observeNanos(nanos);
     }
 
     public void forEach(Visitor visitor) {
-        forEach(failed, false, visitor);
-        forEach(succeeded, true, visitor);
-    }
-
-    private static void forEach(
-            Map<Kind, AtomicReference<@Nullable Histogram>> slots, boolean success, Visitor visitor) {
-        slots.forEach((kind, slot) -> {
-            Histogram histogram = slot.get();
-            if (histogram != null) visitor.visit(kind, success, histogram);
-        });
+        new TreeMap<>(failed).forEach((kind, durations) -> visitor.visit(kind, false, durations));
+        new TreeMap<>(succeeded).forEach((kind, durations) -> visitor.visit(kind, true, durations));
     }
 
     /** etcd's name for the kind, such as {@code LeaseGrant}, or {@code Unknown} if it has none. */

@@ -1,11 +1,20 @@
 package io.binnacle.member.state.commands;
 
+import com.google.protobuf.MessageLite;
 import io.binnacle.base.Bytes;
 import io.binnacle.mvcc.WriteAnswer;
 import org.jspecify.annotations.Nullable;
 
 /** The result of a command: the response for its client, or the reason it was rejected. */
 public sealed interface Outcome {
+
+    /** A command has taken effect, and its response is only a header. */
+    Outcome OK = new Done(0, Bytes.EMPTY);
+
+    /** A command has taken effect, and has this response. */
+    static Outcome of(MessageLite.Builder response) {
+        return new Done(0, Bytes.of(response.build().toByteArray()));
+    }
 
     /**
      * The command took effect.

@@ -14,18 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Permission checks for requests. Each returns null if the request is allowed, or the reason for rejection. Cheap while
- * authentication is disabled.
+ * authentication is disabled. Users and roles are a snapshot, while leases are looked up live.
  */
-public final class Permissions {
-
-    private final AuthView auth;
-    private final Leases leases;
-
-    /** Checks against a snapshot of users and roles; leases are looked up live. */
-    public Permissions(AuthView auth, Leases leases) {
-        this.auth = auth;
-        this.leases = leases;
-    }
+public record Permissions(AuthView auth, Leases leases) {
 
     public @Nullable Refusal range(Identity who, Range range) {
         return auth.mayRead(who, range.key(), range.rangeEnd());

@@ -12,23 +12,16 @@ import org.jspecify.annotations.Nullable;
  * The database size limit. Usage is live pages plus uncommitted bytes, so space freed by compaction can be reused and a
  * fast writer cannot overshoot. The file itself may be somewhat larger, since scattered free pages cannot hold large
  * values. Thread-safe.
+ *
+ * @param limitBytes negative for no limit
  */
-public final class Quota {
+public record Quota(Backend backend, long limitBytes) {
 
     private static final long PUT_OVERHEAD_BYTES = 256;
     /** The file may exceed the limit by the limit divided by this value. */
     private static final long APART_PARTS = 4;
     /** The quota cost of a lease. */
     public static final long LEASE_BYTES = 64;
-
-    private final Backend backend;
-    private final long limitBytes;
-
-    /** Creates a quota with a limit in bytes; negative means unlimited. */
-    public Quota(Backend backend, long limitBytes) {
-        this.backend = backend;
-        this.limitBytes = limitBytes;
-    }
 
     /** Whether to admit a request with this cost in bytes. Zero-cost requests are always admitted. */
     public boolean admits(long costBytes) {

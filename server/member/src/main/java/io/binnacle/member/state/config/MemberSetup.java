@@ -4,6 +4,8 @@ import io.binnacle.member.state.actions.AutopilotSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +71,13 @@ public record MemberSetup(
             int learnersMax,
             boolean forceNewCluster,
             @Nullable Pod pod) {
+
+        /** Peer URLs by name, in the form of {@code --initial-cluster}. */
+        public static String text(Map<String, List<String>> peerUrls) {
+            StringJoiner pairs = new StringJoiner(",");
+            new TreeMap<>(peerUrls).forEach((name, urls) -> urls.forEach(url -> pairs.add(name + "=" + url)));
+            return pairs.toString();
+        }
 
         /** Outside a StatefulSet. */
         public Cluster(

@@ -54,7 +54,7 @@ public sealed interface TokenScheme {
     }
 
     /** No tokens: users can be identified only by their certificates. */
-    final class None implements TokenScheme {
+    record None() implements TokenScheme {
 
         @Override
         public @Nullable Identity identify(String token, AuthView auth, long nowNanos, long wallMillis) {

@@ -21,9 +21,12 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Records request durations and logs slow or failed requests. Has no effect on the requests themselves. Thread-safe.
+ * Records request durations, and logs the requests that fail or take longer than {@code limitNanos}. Has no effect on
+ * the requests themselves. Thread-safe.
+ *
+ * @param headers gives the current response header
  */
-public final class SlowRequests {
+public record SlowRequests(MemberCounts counts, long limitNanos, Supplier<ResponseHeader> headers) {
 
     private static final Logger LOG = LoggerFactory.getLogger(SlowRequests.class);
     private static final int HEADER_FIELD = 1;
@@ -32,17 +35,6 @@ public final class SlowRequests {
     private static final int RESPONSES_FIELD = 3;
     private static final int RESPONSE_RANGE_FIELD = 1;
     private static final String CLIENT_PREFIX = "etcdserver: ";
-
-    private final MemberCounts counts;
-    private final long limitNanos;
-    private final Supplier<ResponseHeader> headers;
-
-    /** Logs requests that take longer than {@code limitNanos}. {@code headers} gives the current response header. */
-    public SlowRequests(MemberCounts counts, long limitNanos, Supplier<ResponseHeader> headers) {
-        this.counts = counts;
-        this.limitNanos = limitNanos;
-        this.headers = headers;
-    }
 
     /** Records an applied entry. */
     public void applied(RaftRequest request, Outcome outcome, long nanos) {

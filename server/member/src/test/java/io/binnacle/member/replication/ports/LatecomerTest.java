@@ -33,7 +33,9 @@ class LatecomerTest {
     private static final long BYTES_MIN = 50_000;
 
     private final SimTime time = new SimTime();
-    private final MemoryStorage log = new MemoryStorage(Integer.MAX_VALUE, Long.MAX_VALUE, MemoryStorage.Fetcher.NONE);
+    private final MemoryStorage log = new MemoryStorage(Integer.MAX_VALUE, Long.MAX_VALUE, (low, high, most) -> {
+        throw new AssertionError("entry " + low + " is not in memory");
+    });
     private final RaftNode raft;
     private final KeptLog kept;
 

@@ -6,6 +6,7 @@ import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.Message;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ObjLongConsumer;
 
 /** Reads what {@link AppendEncoder} writes. */
 final class AppendDecoder implements StreamDecoder {
@@ -26,7 +27,7 @@ final class AppendDecoder implements StreamDecoder {
 
     private final long local;
     private final long remote;
-    private final MessageSink sink;
+    private final ObjLongConsumer<Message> sink;
     private final Gather gather = new Gather();
     private final List<Entry> entries = new ArrayList<>();
     private Part part = Part.FORM;
@@ -36,7 +37,7 @@ final class AppendDecoder implements StreamDecoder {
     private long term;
     private long index;
 
-    AppendDecoder(long local, long remote, MessageSink sink) {
+    AppendDecoder(long local, long remote, ObjLongConsumer<Message> sink) {
         this.local = local;
         this.remote = remote;
         this.sink = sink;
@@ -92,7 +93,7 @@ final class AppendDecoder implements StreamDecoder {
     private Part form(int form) throws BadFrame {
         return switch (form) {
             case AppendEncoder.HEARTBEAT -> {
-                sink.message(RaftMessages.LINK_HEARTBEAT, AppendEncoder.HEARTBEAT_BYTES);
+                sink.accept(RaftMessages.LINK_HEARTBEAT, AppendEncoder.HEARTBEAT_BYTES);
                 yield Part.FORM;
             }
             case AppendEncoder.ENTRIES -> Part.COUNT;
@@ -107,7 +108,7 @@ final class AppendDecoder implements StreamDecoder {
         Message message = Message.append(local, remote, term, term, index, slice, commit);
         index += slice.size();
         part = Part.FORM;
-        sink.message(message, RaftMessages.appendBytes(message));
+        sink.accept(message, RaftMessages.appendBytes(message));
     }
 
     private void whole(Bytes encoded) throws BadFrame {
@@ -118,6 +119,6 @@ final class AppendDecoder implements StreamDecoder {
         index = message.entries().isEmpty()
                 ? message.index()
                 : message.entries().last().index();
-        sink.message(message, encoded.length());
+        sink.accept(message, encoded.length());
     }
 }

@@ -12,12 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Passes received messages to consensus, rejecting those this member must not accept. Thread-safe. */
-public final class Incoming {
+public record Incoming(LocalPeer self, TransportInbox inbox) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Incoming.class);
-
-    private final LocalPeer self;
-    private final TransportInbox inbox;
 
     /** The result of delivering a message. */
     public enum Verdict {
@@ -29,19 +26,9 @@ public final class Incoming {
         REFUSED
     }
 
-    /** Creates the checks in front of a member's inbox. */
-    public Incoming(LocalPeer self, TransportInbox inbox) {
-        this.self = self;
-        this.inbox = inbox;
-    }
-
-    TransportInbox inbox() {
-        return inbox;
-    }
-
     /** Whether the message is from a removed member, addressed to another member, or malformed. Each is logged. */
     boolean refuses(Message message) {
-        if (inbox().removed(message.from())) {
+        if (inbox.removed(message.from())) {
             LOG.atWarn()
                     .addKeyValue("local-member-id", self.hexId())
                     .addKeyValue("removed-member-id", Member.hex(message.from()))
@@ -91,6 +78,6 @@ public final class Incoming {
     public Verdict take(Message message) {
         if (refuses(message)) return Verdict.REFUSED;
         if (message.type().isLocal()) return Verdict.TAKEN; // local message types from peers are ignored
-        return inbox().received(message) ? Verdict.TAKEN : Verdict.FULL;
+        return inbox.received(message) ? Verdict.TAKEN : Verdict.FULL;
     }
 }

@@ -2,15 +2,16 @@ package io.binnacle.member.replication.transport.http;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.raft.Message;
+import java.util.function.ObjLongConsumer;
 
 /** Reads what {@link MessageEncoder} writes. */
 final class MessageDecoder implements StreamDecoder {
 
-    private final MessageSink sink;
+    private final ObjLongConsumer<Message> sink;
     private final Gather gather = new Gather();
     private int length = -1; // of the next message; negative until known
 
-    MessageDecoder(MessageSink sink) {
+    MessageDecoder(ObjLongConsumer<Message> sink) {
         this.sink = sink;
     }
 
@@ -26,7 +27,7 @@ final class MessageDecoder implements StreamDecoder {
             Bytes message = gather.take(length);
             length = -1;
             Message decoded = RaftMessages.decode(message);
-            if (decoded != null) sink.message(decoded, message.length());
+            if (decoded != null) sink.accept(decoded, message.length());
         }
     }
 

@@ -16,6 +16,7 @@ import io.binnacle.rpc.Metadata;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -217,10 +218,16 @@ final class PeerLink {
         return around.http().open(loop, target, method, path, headers, length, limits().connectNanos(), receiver);
     }
 
-    /** Begins a post, which the peer answers with 204 or an error message. */
-    HttpClientCall post(HttpTarget target, String path, String type, long length, PostAnswer.Outcome outcome) {
-        return open(
-                target, "POST", path, self().postHeaders(type), length, new PostAnswer(this, target, path, outcome));
+    /** Begins a post, which the peer answers with 204 or an error message. One that has failed may have arrived. */
+    HttpClientCall post(
+            HttpTarget target, String path, String type, long length, Runnable taken, Consumer<String> failed) {
+        return open(target, "POST", path, self().postHeaders(type), length, new AnswerCollector(answer -> {
+            switch (answer) {
+                case PeerAnswer.Answered response when response.status() == 204 -> taken.run();
+                case PeerAnswer.Answered response -> failed.accept(refusal(target, path, response));
+                case PeerAnswer.Failed(String why) -> failed.accept(why);
+            }
+        }));
     }
 
     /** Adds the ids of both ends to a log line. */
@@ -288,7 +295,9 @@ final class PeerLink {
      * Returns the error text for a rejected post, and notifies consensus if the response means that this member was
      * removed.
      */
-    String refusal(HttpTarget target, String path, int code, Metadata headers, String text) {
+    private String refusal(HttpTarget target, String path, PeerAnswer.Answered response) {
+        int code = response.status();
+        String text = response.body().toUtf8().strip();
         switch (code) {
             case 403, 410 -> {
                 inbox().refusedAsRemoved(id);
@@ -298,7 +307,8 @@ final class PeerLink {
                 if (text.equals(LocalPeer.CLUSTER_MISMATCH)) {
                     LOG.atError()
                             .addKeyValue("remote-peer-id", Member.hex(id))
-                            .addKeyValue("remote-peer-cluster-id", headers.get("X-Etcd-Cluster-ID"))
+                            .addKeyValue(
+                                    "remote-peer-cluster-id", response.headers().get("X-Etcd-Cluster-ID"))
                             .addKeyValue("local-member-cluster-id", self().hexClusterId())
                             .log("request sent was ignored due to cluster ID mismatch");
                     return text;

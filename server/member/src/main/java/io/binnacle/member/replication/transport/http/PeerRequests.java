@@ -3,11 +3,9 @@ package io.binnacle.member.replication.transport.http;
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.HttpClient;
 import io.binnacle.rpc.HttpClientCall;
-import io.binnacle.rpc.HttpClientReceiver;
 import io.binnacle.rpc.HttpTarget;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.Metadata;
-import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -82,13 +80,10 @@ public final class PeerRequests {
     }
 
     /** One attempt against one URL. */
-    private final class Attempt implements HttpClientReceiver {
+    private final class Attempt {
         private final Request request;
-        private final ByteArrayOutputStream collected = new ByteArrayOutputStream();
         private @Nullable HttpClientCall call;
         private Loop.@Nullable Timer timer;
-        private int status;
-        private Metadata headers = Metadata.EMPTY;
         private boolean over;
 
         Attempt(Request request) {
@@ -96,15 +91,10 @@ public final class PeerRequests {
         }
 
         void open(HttpTarget target, long nanos) {
+            var collector = new AnswerCollector(ANSWER_BYTES_MAX, () -> breakOff("response too large"), this::ended);
+            long length = request.body.length();
             HttpClientCall opened = http.open(
-                    request.loop,
-                    target,
-                    request.method,
-                    request.path,
-                    request.headers,
-                    request.body.length(),
-                    nanos,
-                    this);
+                    request.loop, target, request.method, request.path, request.headers, length, nanos, collector);
             call = opened;
             opened.write(request.body);
             opened.endBody();
@@ -114,39 +104,17 @@ public final class PeerRequests {
         private void breakOff(String why) {
             if (over) return;
             if (call != null) call.abort();
-            failed(why);
+            ended(new PeerAnswer.Failed(why));
         }
 
-        @Override
-        public void head(int code, Metadata fields) {
-            status = code;
-            headers = fields;
-        }
-
-        @Override
-        public void chunk(Bytes bytes) {
-            if (collected.size() + bytes.length() > ANSWER_BYTES_MAX) {
-                breakOff("response too large");
-            } else {
-                collected.write(bytes.array(), bytes.offset(), bytes.length());
-            }
-        }
-
-        @Override
-        public void end() {
-            over();
-            request.then.accept(new PeerAnswer.Answered(status, headers, Bytes.of(collected.toByteArray())));
-        }
-
-        @Override
-        public void failed(String why) {
-            over();
-            tryNext(request, why);
-        }
-
-        private void over() {
+        private void ended(PeerAnswer answer) {
             over = true;
             if (timer != null) timer.cancel();
+            if (answer instanceof PeerAnswer.Failed(String why)) {
+                tryNext(request, why);
+            } else {
+                request.then.accept(answer);
+            }
         }
     }
 }

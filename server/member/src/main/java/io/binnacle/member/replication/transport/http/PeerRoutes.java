@@ -20,6 +20,8 @@ public final class PeerRoutes {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerRoutes.class);
     private static final int MESSAGE_BYTES_MAX = 128 << 20;
+    private static final Metadata ERROR =
+            Metadata.of("Content-Type", "text/plain; charset=utf-8", "X-Content-Type-Options", "nosniff");
 
     private final RaftTransport transport;
     private final Surroundings around;
@@ -226,11 +228,8 @@ public final class PeerRoutes {
 
     /** Responds in the format of Go's http.Error. */
     void error(HttpExchange exchange, int status, String text, Metadata more) {
-        Metadata.Builder headers = Metadata.builder()
-                .add("Content-Type", "text/plain; charset=utf-8")
-                .add("X-Content-Type-Options", "nosniff");
-        for (int at = 0; at < more.size(); at++) headers.add(more.name(at), more.value(at));
-        if (status == 500) headers.add("Connection", "close"); // etcd closes the connection here
-        exchange.respond(status, headers.build(), Bytes.utf8(text + "\n"));
+        Metadata headers = ERROR.and(more);
+        if (status == 500) headers = headers.and(Metadata.of("Connection", "close")); // etcd closes the connection here
+        exchange.respond(status, headers, Bytes.utf8(text + "\n"));
     }
 }

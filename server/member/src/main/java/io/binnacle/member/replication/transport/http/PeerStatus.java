@@ -44,17 +44,11 @@ final class PeerStatus {
     /** Marks the peer inactive and logs {@code failed to ACTION MEMBER on SOURCE (WHY)}. */
     synchronized void deactivate(String source, String action, String why) {
         String error = "failed to " + action + " " + Member.hex(id) + " on " + source + " (" + why + ")";
-        if (!active()) {
-            LOG.atDebug()
-                    .addKeyValue("peer-id", Member.hex(id))
-                    .addKeyValue("error", error)
-                    .log("peer deactivated again");
-            return;
-        }
-        LOG.atWarn()
+        (active() ? LOG.atWarn() : LOG.atDebug())
                 .addKeyValue("peer-id", Member.hex(id))
                 .addKeyValue("error", error)
-                .log("peer became inactive (message send to peer failed)");
+                .log(active() ? "peer became inactive (message send to peer failed)" : "peer deactivated again");
+        if (!active()) return;
         activeSince = Transport.INACTIVE;
         events.active(id, false);
     }

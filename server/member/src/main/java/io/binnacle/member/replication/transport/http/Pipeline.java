@@ -76,7 +76,7 @@ final class Pipeline {
     }
 
     /** One in-flight message. */
-    private final class Post implements PostAnswer.Outcome {
+    private final class Post {
         private final Message message;
         private final HttpTarget target;
         private final Bytes body;
@@ -91,7 +91,8 @@ final class Pipeline {
 
         void open() {
             posts.add(this);
-            HttpClientCall opened = link.post(target, PATH, "application/protobuf", body.length(), this);
+            HttpClientCall opened =
+                    link.post(target, PATH, "application/protobuf", body.length(), this::taken, this::failed);
             call = opened;
             opened.write(body);
             opened.endBody();
@@ -110,16 +111,14 @@ final class Pipeline {
             if (call != null) call.abort();
         }
 
-        @Override
-        public void taken() {
+        private void taken() {
             link.status().activate();
             link.sent(body.length());
             if (message.type() == MessageType.SNAP) link.inbox().snapshotSent(link.id(), true);
             over();
         }
 
-        @Override
-        public void failed(String why) {
+        private void failed(String why) {
             link.urls().failed(target);
             // A post can time out after the peer is back, and nothing would mark it as active again.
             if (link.writer(StreamKind.MESSAGE) == null) link.status().deactivate(SOURCE, "write", why);

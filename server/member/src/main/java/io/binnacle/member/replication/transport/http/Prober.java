@@ -5,7 +5,6 @@ import io.binnacle.base.json.BadJson;
 import io.binnacle.base.json.Json;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.rpc.HttpClientCall;
-import io.binnacle.rpc.HttpClientReceiver;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.Metadata;
 import java.time.Duration;
@@ -70,36 +69,17 @@ final class Prober {
         if (call != null) { // the previous probe is still pending
             if (loop.nanoTime() - sentNanos < ANSWER_NANOS) return;
             call.abort();
-            answered(0, "i/o timeout");
+            answered(new PeerAnswer.Failed("i/o timeout"));
         }
         sentNanos = loop.nanoTime();
-        call = link.open(link.urls().pick(), "GET", "/raft/probing", Metadata.EMPTY, 0, new HttpClientReceiver() {
-            private String text = "";
-
-            @Override
-            public void head(int status, Metadata headers) {}
-
-            @Override
-            public void chunk(Bytes bytes) {
-                if (text.length() < 1024) text += bytes.toUtf8();
-            }
-
-            @Override
-            public void end() {
-                answered(loop.nanoTime() - sentNanos, understand(text, loop.nanoTime() - sentNanos));
-            }
-
-            @Override
-            public void failed(String why) {
-                answered(0, why);
-            }
-        });
+        call = link.open(
+                link.urls().pick(), "GET", "/raft/probing", Metadata.EMPTY, 0, new AnswerCollector(this::answered));
     }
 
     /** Validates a probe response. Returns the error, or an empty string if there is none. */
-    private String understand(String text, long roundTripNanos) {
+    private String understand(Bytes body, long roundTripNanos) {
         try {
-            Json answer = Json.parse(Bytes.utf8(text));
+            Json answer = Json.parse(body);
             if (!answer.get("OK").isTrue()) return "unhealthy";
             Instant theirs = Instant.parse(answer.get("Now").text());
             long apartNanos = Duration.between(
@@ -112,10 +92,14 @@ final class Prober {
         }
     }
 
-    private void answered(long roundTripNanos, String problem) {
+    private void answered(PeerAnswer answer) {
         call = null;
-        healthy = problem.isEmpty();
-        error = problem;
+        long roundTripNanos = loop.nanoTime() - sentNanos;
+        error = switch (answer) {
+            case PeerAnswer.Answered response -> understand(response.body(), roundTripNanos);
+            case PeerAnswer.Failed(String why) -> why;
+        };
+        healthy = error.isEmpty();
         if (healthy) smoothedNanos += (roundTripNanos - smoothedNanos) * (smoothedNanos == 0 ? 1 : SMOOTHING);
     }
 

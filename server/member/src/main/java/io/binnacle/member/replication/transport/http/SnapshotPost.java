@@ -23,7 +23,7 @@ import org.slf4j.spi.LoggingEventBuilder;
  * Sends a snapshot message followed by its database, at a bounded rate. The next chunk is read off the event loop while
  * the previous one is being sent, so at most two are in memory. Confined to the link's event loop.
  */
-final class SnapshotPost implements PostAnswer.Outcome {
+final class SnapshotPost {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotPost.class);
     private static final String SOURCE = "sendMsgSnap";
@@ -72,7 +72,7 @@ final class SnapshotPost implements PostAnswer.Outcome {
         link.events().snapshotSending(link.id());
         earliestNanos = begunNanos;
         progressNanos = begunNanos;
-        HttpClientCall opened = link.post(target, PATH, "application/octet-stream", -1, this);
+        HttpClientCall opened = link.post(target, PATH, "application/octet-stream", -1, this::taken, this::failed);
         call = opened;
         opened.onWritable(this::pump);
         opened.write(SnapshotEnvelope.of(message));
@@ -191,8 +191,7 @@ final class SnapshotPost implements PostAnswer.Outcome {
         if (!over) breakOff("the transport is stopped");
     }
 
-    @Override
-    public void taken() {
+    private void taken() {
         over();
         link.status().activate();
         link.sent(total);
@@ -201,8 +200,7 @@ final class SnapshotPost implements PostAnswer.Outcome {
         link.inbox().snapshotSent(link.id(), true);
     }
 
-    @Override
-    public void failed(String why) {
+    private void failed(String why) {
         if (over) return;
         over();
         withTransfer(LOG.atWarn()).addKeyValue("error", why).log("failed to send database snapshot");

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /** Receives snapshots: {@code POST /raft/snapshot}. */
-final class SnapshotRoute implements HttpHandler {
+record SnapshotRoute(PeerRoutes routes, Surroundings around, SnapshotFolder folder) implements HttpHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotRoute.class);
     private static final String UNKNOWN_SENDER = "UNKNOWN_SNAPSHOT_SENDER";
@@ -28,16 +28,6 @@ final class SnapshotRoute implements HttpHandler {
 
     /** A standby's disk has stalled if it has not stored a few megabytes in this many stream timeouts: 10 s. */
     private static final int STALL_SILENCES = 2;
-
-    private final PeerRoutes routes;
-    private final Surroundings around;
-    private final SnapshotFolder folder;
-
-    SnapshotRoute(PeerRoutes routes, Surroundings around, SnapshotFolder folder) {
-        this.routes = routes;
-        this.around = around;
-        this.folder = folder;
-    }
 
     @Override
     public void handle(HttpExchange exchange) {

@@ -1,5 +1,7 @@
 package io.binnacle.member.replication.transport.http;
 
+import io.binnacle.raft.Message;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The two streams between members. */
@@ -42,8 +44,12 @@ public enum StreamKind {
         };
     }
 
-    /** A decoder for a new stream from the remote member to the local one. */
-    public StreamDecoder decoder(long local, long remote, MessageSink sink) {
+    /**
+     * A decoder for a new stream from the remote member to the local one.
+     *
+     * @param sink takes each message in order, link heartbeats too, with the size of its full encoding for the metrics
+     */
+    public StreamDecoder decoder(long local, long remote, ObjLongConsumer<Message> sink) {
         return switch (this) {
             case APPEND -> new AppendDecoder(local, remote, sink);
             case MESSAGE -> new MessageDecoder(sink);

@@ -4,8 +4,8 @@ import io.binnacle.base.url.MemberUrl;
 import io.binnacle.rpc.HttpTarget;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,11 +39,8 @@ final class UrlChoice {
     }
 
     private static List<HttpTarget> targetsOf(List<String> urls) {
-        List<HttpTarget> targets = new ArrayList<>();
-        for (String url : urls) {
-            HttpTarget target = targetOf(url);
-            if (target != null) targets.add(target);
-        }
+        List<HttpTarget> targets =
+                urls.stream().map(UrlChoice::targetOf).filter(Objects::nonNull).toList();
         return targets.isEmpty() ? List.of(NOWHERE) : targets;
     }
 

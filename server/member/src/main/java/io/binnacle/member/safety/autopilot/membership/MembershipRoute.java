@@ -14,24 +14,17 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Takes requests on the peer port, and hands them to the duty once a quorum has confirmed the leader. Thread-safe. */
-public final class MembershipRoute implements HttpHandler {
+/**
+ * Takes requests on the peer port, and hands them to the duty once a quorum has confirmed the leader. Thread-safe.
+ *
+ * @param calls tries the addresses that an asker claims
+ */
+public record MembershipRoute(LocalMember member, MembershipDuty duty, PeerCalls calls) implements HttpHandler {
 
     /** Where requests are posted. */
     public static final String PATH = "/binnacle/membership";
 
     private static final int BYTES_MAX = 16 << 10;
-
-    private final LocalMember member;
-    private final MembershipDuty duty;
-    private final PeerCalls calls;
-
-    /** {@code calls} tries the addresses that an asker claims. */
-    public MembershipRoute(LocalMember member, MembershipDuty duty, PeerCalls calls) {
-        this.member = member;
-        this.duty = duty;
-        this.calls = calls;
-    }
 
     @Override
     public void handle(HttpExchange exchange) {
