@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** A member in a script: a node, its storage, and the pending work of its two agents. */
 final class ScriptMember implements Storage {
 
-    static final MemoryStorage.Fetcher NO_FETCH = (low, high, _) -> {
+    static final MemoryStorage.Fetcher NO_FETCH = (low, high, maxBytes) -> {
         throw new AssertionError("entries " + low + ".." + high + " are not in memory");
     };
 
