@@ -12,26 +12,26 @@ import org.jspecify.annotations.Nullable;
 final class LineFile implements LineOutput {
 
     /** Opens the file for appending. */
-    interface Opening {
+    interface Opener {
         FileChannel open() throws IOException;
     }
 
-    private final Opening opening;
+    private final Opener opener;
     private @Nullable FileChannel channel;
     private boolean torn;
 
-    private LineFile(Opening opening, FileChannel channel) {
-        this.opening = opening;
+    private LineFile(Opener opener, FileChannel channel) {
+        this.opener = opener;
         this.channel = channel;
     }
 
-    static LineFile open(Opening opening) throws IOException {
-        return new LineFile(opening, opening.open());
+    static LineFile open(Opener opener) throws IOException {
+        return new LineFile(opener, opener.open());
     }
 
     @Override
     public void write(byte[] line) throws IOException {
-        FileChannel open = channel == null ? opening.open() : channel;
+        FileChannel open = channel == null ? opener.open() : channel;
         channel = open;
         if (torn) {
             writeAll(open, new byte[] {'\n'});
@@ -62,7 +62,7 @@ final class LineFile implements LineOutput {
 
     /** Switches to the file currently at the path. If that cannot be opened, the old file stays in use. */
     void reopen() throws IOException {
-        FileChannel next = opening.open();
+        FileChannel next = opener.open();
         FileChannel before = channel;
         channel = next;
         torn = false;

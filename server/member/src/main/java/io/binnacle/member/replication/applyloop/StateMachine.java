@@ -37,8 +37,8 @@ public final class StateMachine {
 
     /** Other work to run in the middle of a large entry. It must not use the store. */
     @FunctionalInterface
-    interface Turn {
-        void take() throws IOException;
+    interface Interlude {
+        void run() throws IOException;
     }
 
     /** The configured limits that entries are checked against. */
@@ -49,7 +49,7 @@ public final class StateMachine {
     private final Replies replies;
     private final ApplyEvents events;
     private final Clock clock;
-    private final Turn turn;
+    private final Interlude interlude;
     private final List<ConfChange> appliedChanges = new ArrayList<>();
     /** Entries up to this index were applied to the database by an earlier run. */
     private long appliedBefore;
@@ -71,13 +71,13 @@ public final class StateMachine {
             Replies replies,
             ApplyEvents events,
             Clock clock,
-            Turn turn) {
+            Interlude interlude) {
         this.backend = backend;
         this.rules = rules;
         this.replies = replies;
         this.events = events;
         this.clock = clock;
-        this.turn = turn;
+        this.interlude = interlude;
         load(replica, from.index(), from.term());
     }
 
@@ -180,7 +180,7 @@ public final class StateMachine {
     /** Runs inside a transaction, which cannot throw I/O exceptions; {@link #applyFrom} unwraps them. */
     private void turnOfOthers() {
         try {
-            turn.take();
+            interlude.run();
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

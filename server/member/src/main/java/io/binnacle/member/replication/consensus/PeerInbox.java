@@ -33,7 +33,7 @@ public final class PeerInbox implements TransportInbox {
     record SnapshotReport(long to, boolean delivered) {}
 
     /** The entry data in one queue. A single message may exceed the limit. */
-    private record Budget(long bytesMax, AtomicLong queued) {
+    private record QueuedBytes(long bytesMax, AtomicLong queued) {
         /** Counts the bytes even if they do not fit, and returns whether they do. */
         boolean take(long bytes) {
             long now = queued.addAndGet(bytes);
@@ -59,8 +59,8 @@ public final class PeerInbox implements TransportInbox {
     private final Queue<SnapshotReport> snapshots = new ConcurrentLinkedQueue<>();
 
     private final Set<Long> unreachable = ConcurrentHashMap.newKeySet(); // at most one for each member
-    private final Budget appendBytes;
-    private final Budget proposalBytes;
+    private final QueuedBytes appendBytes;
+    private final QueuedBytes proposalBytes;
 
     /**
      * Creates a member's inbox.
@@ -79,8 +79,8 @@ public final class PeerInbox implements TransportInbox {
             SnapshotInstall install,
             StandbyGate gate) {
         this.self = self;
-        this.appendBytes = new Budget(limits.inboxBytes(), new AtomicLong());
-        this.proposalBytes = new Budget(limits.forwardedBytes(), new AtomicLong());
+        this.appendBytes = new QueuedBytes(limits.inboxBytes(), new AtomicLong());
+        this.proposalBytes = new QueuedBytes(limits.forwardedBytes(), new AtomicLong());
         this.removed = removed;
         this.waker = waker;
         this.selfRemoved = selfRemoved;
@@ -99,7 +99,7 @@ public final class PeerInbox implements TransportInbox {
         return taken;
     }
 
-    private Budget budgetOf(Message message) {
+    private QueuedBytes budgetOf(Message message) {
         return message.type() == MessageType.PROP ? proposalBytes : appendBytes;
     }
 
