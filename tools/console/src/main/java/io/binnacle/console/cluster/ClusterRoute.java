@@ -40,7 +40,8 @@ public record ClusterRoute(Source source, ClusterMonitor monitor, PastedFlags pa
         if (file != null) return snapshot(file, source.hash(), last);
         ClusterMonitor.Statuses statuses = monitor.statuses();
         BackupStatus backup = backups == null || holdings == null ? null : backup(backups, holdings);
-        return cluster(new Checkup(statuses.latest(), statuses.earlier(), prefixes(statuses.latest()), backup), last);
+        return cluster(
+                new Checkup(statuses.latest(), statuses.earlier(), prefixes(statuses.latest()), backup, null), last);
     }
 
     private static LastBackup lastBackup(Backups.@Nullable Holdings holdings) {
