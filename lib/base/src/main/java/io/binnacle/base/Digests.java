@@ -8,6 +8,10 @@ public final class Digests {
 
     private Digests() {}
 
+    public static MessageDigest md5() {
+        return named("MD5");
+    }
+
     public static MessageDigest sha1() {
         return named("SHA-1");
     }

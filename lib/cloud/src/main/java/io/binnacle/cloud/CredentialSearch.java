@@ -2,13 +2,13 @@ package io.binnacle.cloud;
 
 import static java.util.Map.entry;
 
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.Check;
 import io.binnacle.base.FileFault;
 import io.binnacle.base.TextFile;
-import io.binnacle.base.json.BadJson;
-import io.binnacle.base.json.Json;
-import io.binnacle.base.json.JsonValues;
 import io.binnacle.cloud.bucket.CloudSettings;
 import io.binnacle.cloud.bucket.Credentials;
 import io.binnacle.cloud.bucket.Environment;
@@ -38,7 +38,6 @@ final class CredentialSearch {
     private static final int CUSTOMER_KEY_BYTES = 32;
     private static final Pattern ALIBABA_REGION = Pattern.compile("oss-([a-z0-9-]+?)(?:-internal)?\\.");
     private static final Pattern AZURE_ACCOUNT = Pattern.compile("https://([a-z0-9]+)\\.blob\\.");
-    private static final String GCLOUD_LOGIN = "application_default_credentials.json";
     private static final String OR_VARIABLES = ", or the provider's usual variables";
     private static final String OR_MACHINE = OR_VARIABLES + ", or give --store-login machine";
 
@@ -52,10 +51,10 @@ final class CredentialSearch {
             "domain",
             "apiVersion");
 
-    // Each table maps the name of a file, or of a JSON field, to the variable with the same meaning.
+    // Each table maps the name of a file, or of a JSON field, to the variables with the same meaning.
     private static final Map<String, String> AWS = Map.of(
-            "accessKeyID", "AWS_ACCESS_KEY_ID",
-            "secretAccessKey", "AWS_SECRET_ACCESS_KEY",
+            "accessKeyID", "AWS_ACCESS_KEY_ID AWS_ACCESS_KEY",
+            "secretAccessKey", "AWS_SECRET_ACCESS_KEY AWS_SECRET_KEY",
             "sessionToken", "AWS_SESSION_TOKEN",
             "roleARN", "AWS_ROLE_ARN",
             "tokenPath", "AWS_WEB_IDENTITY_TOKEN_FILE");
@@ -73,8 +72,8 @@ final class CredentialSearch {
             "accessKeyID", "ALICLOUD_ACCESS_KEY_ID",
             "accessKeySecret", "ALICLOUD_ACCESS_KEY_SECRET");
     private static final Map<String, String> AZURE = Map.of(
-            "storageAccount", "AZURE_STORAGE_ACCOUNT",
-            "storageKey", "AZURE_STORAGE_KEY",
+            "storageAccount", "AZURE_STORAGE_ACCOUNT AZURE_STORAGE_ACCOUNT_NAME",
+            "storageKey", "AZURE_STORAGE_KEY AZURE_STORAGE_ACCOUNT_KEY AZURE_STORAGE_ACCESS_KEY",
             "sasToken", "AZURE_STORAGE_SAS_TOKEN",
             "clientSecret", "AZURE_CLIENT_SECRET",
             "clientID", "AZURE_CLIENT_ID",
@@ -136,57 +135,44 @@ final class CredentialSearch {
 
     private Credentials amazon() throws IOException {
         Optional<Credentials> files = inFiles("AWS", AWS_FILES);
-        Credentials found = new AwsSettings(settings).complete(files.orElseGet(this::amazonVariables));
+        Credentials found = new AwsSettings(settings).complete(files.orElseGet(() -> inVariables(AWS)));
         if (files.isPresent()) return found;
         if (!AwsSettings.hasLogin(found) && !settings.machineLogin()) throw none("AWS", OR_MACHINE);
-        boolean ownServer = found.has("endpoint") || !settings.endpoint().isEmpty();
-        return ownServer ? found.withDefault("region", "us-east-1") : found;
-    }
-
-    private Credentials amazonVariables() {
-        return inVariables(AWS)
-                .withDefault("accessKeyID", environment.variable("AWS_ACCESS_KEY"))
-                .withDefault("secretAccessKey", environment.variable("AWS_SECRET_KEY"));
+        return settings.endpointOr(found.get("endpoint", "")).isEmpty()
+                ? found
+                : found.withDefault("region", "us-east-1");
     }
 
     private Credentials azure() throws IOException {
         Optional<Credentials> files = inFiles("AZURE", AZURE.keySet());
         Credentials found = files.orElseGet(this::azureVariables);
         if (found.values().isEmpty() && !settings.machineLogin()) throw none("AZURE", OR_MACHINE);
+        boolean hasIdentity = found.has("clientID") || found.has("tokenPath") || found.has("clientSecret");
         if (settings.machineLogin()) {
-            found = found.withDefaults(azurePod());
-        } else if (files.isEmpty()
-                && environment.role().isEmpty()
-                && !found.has("clientID")
-                && !found.has("tokenPath")
-                && !found.has("clientSecret")) {
+            found = withAzurePod(found);
+        } else if (files.isEmpty() && environment.role().isEmpty() && !hasIdentity) {
             found = found.withDefault("session", "az login");
         }
         found = found.withDefault("authority", environment.variable("AZURE_AUTHORITY_HOST"))
                 .withDefault("apiVersion", environment.variable("AZURE_STORAGE_API_VERSION"))
                 .withDefault("serviceEndpoint", environment.variable("AZURE_STORAGE_SERVICE_ENDPOINT"));
-        Matcher account = AZURE_ACCOUNT.matcher(
-                settings.endpoint().isEmpty() ? found.get("serviceEndpoint", "") : settings.endpoint());
+        Matcher account = AZURE_ACCOUNT.matcher(settings.endpointOr(found.get("serviceEndpoint", "")));
         return account.lookingAt() ? found.withDefault("storageAccount", account.group(1)) : found;
     }
 
     /** The pod's workload identity, which is the same for all of its stores. */
-    private Credentials azurePod() {
-        Map<String, String> values =
-                new HashMap<>(Map.of("authority", environment.sharedVariable("AZURE_AUTHORITY_HOST")));
-        for (String name : List.of("tokenPath", "clientID", "tenantID")) {
-            values.put(name, environment.sharedVariable(Check.present(AZURE.get(name))));
-        }
-        Credentials pod = new Credentials("the environment", values);
-        return pod.has("tokenPath") ? pod : inVariables(Map.of());
+    private Credentials withAzurePod(Credentials found) {
+        String token = environment.sharedVariable("AZURE_FEDERATED_TOKEN_FILE");
+        if (token.isEmpty()) return found;
+        return found.withDefault("tokenPath", token)
+                .withDefault("clientID", environment.sharedVariable("AZURE_CLIENT_ID"))
+                .withDefault("tenantID", environment.sharedVariable("AZURE_TENANT_ID"))
+                .withDefault("authority", environment.sharedVariable("AZURE_AUTHORITY_HOST"));
     }
 
     /** A connection string is never mixed with the variables of another account. */
     private Credentials azureVariables() {
-        Credentials found = inVariables(AZURE)
-                .withDefault("storageAccount", environment.variable("AZURE_STORAGE_ACCOUNT_NAME"))
-                .withDefault(
-                        "storageKey", environment.variable("AZURE_STORAGE_ACCOUNT_KEY", "AZURE_STORAGE_ACCESS_KEY"));
+        Credentials found = inVariables(AZURE);
         Credentials connection = fromConnectionString(environment.variable("AZURE_STORAGE_CONNECTION_STRING"));
         String account = found.get("storageAccount", "");
         boolean fits = account.isEmpty() || account.equals(connection.get("storageAccount", account));
@@ -242,9 +228,8 @@ final class CredentialSearch {
         if (file.isEmpty() && !token.isEmpty()) return found.withDefault("accessToken", token);
         if (file.isEmpty() && environment.role().isEmpty()) {
             String folder = environment.variable("CLOUDSDK_CONFIG");
-            file = folder.isEmpty()
-                    ? environment.inHome(".config/gcloud/" + GCLOUD_LOGIN)
-                    : folder + "/" + GCLOUD_LOGIN;
+            String name = "/application_default_credentials.json";
+            file = folder.isEmpty() ? environment.inHome(".config/gcloud" + name) : folder + name;
         }
         if (file.isEmpty()) throw none("GOOGLE", OR_MACHINE);
         return inJson(file).withDefaults(found);
@@ -271,7 +256,7 @@ final class CredentialSearch {
 
     private Credentials inVariables(Map<String, String> variables) {
         Map<String, String> values = new HashMap<>();
-        variables.forEach((name, variable) -> values.put(name, environment.variable(variable)));
+        variables.forEach((name, variable) -> values.put(name, environment.variable(variable.split(" "))));
         return new Credentials("the environment", values);
     }
 
@@ -312,33 +297,18 @@ final class CredentialSearch {
                 TextFile.indented(environment.directory().resolve(file)).stripTrailing();
         Map<String, String> values = new HashMap<>();
         try {
-            Json.parse(Bytes.utf8(document)).fields().forEach((name, value) -> {
-                if (value.kind() != Json.Kind.NULL) values.put(name, value.text());
-            });
-        } catch (BadJson e) {
-            throw new IOException(file + " is not valid JSON at line "
-                    + brokenLine(document)); // the parser's message may quote a secret
+            var parser = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+            parser.readValue(document, JsonNode.class)
+                    .forEachEntry((name, value) -> values.put(name, value.asText("")));
+        } catch (JacksonException e) { // its message may quote a secret
+            String place =
+                    e.getLocation() == null ? "" : " at line " + e.getLocation().getLineNr();
+            throw new IOException(file + " is not valid JSON" + place);
         }
         values.keySet()
                 .removeIf(Pattern.compile("(?iu)" + AwsSettings.PROFILE_TEXT).asPredicate());
         values.put("document", document);
         return new Credentials(file, values);
-    }
-
-    /** The line at which the syntax fails, or at which something follows the document. */
-    private static int brokenLine(String document) {
-        JsonValues values = new JsonValues(Integer.MAX_VALUE);
-        boolean complete = false;
-        int number = 0;
-        for (String line : document.split("\n", -1)) {
-            number++;
-            if (complete && !line.isBlank()) break;
-            values.feed(Bytes.utf8(line + "\n"));
-            JsonValues.Next next = values.next();
-            complete |= next instanceof JsonValues.Value;
-            if (next instanceof JsonValues.Broken) break;
-        }
-        return number;
     }
 
     /** Reads Azure's connection string, {@code Name=value;Name=value}, without the settings of other services. */

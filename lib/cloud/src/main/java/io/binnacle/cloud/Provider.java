@@ -43,14 +43,10 @@ public enum Provider {
         return this == S3 || this == ECS || this == OCS || this == OSS;
     }
 
-    boolean hasMachineLogin() {
-        return this == S3 || this == GCS || this == ABS;
-    }
-
     Bucket connect(BucketAccess access) throws IOException {
         return switch (this) {
-            case S3, ECS, OCS -> new S3Bucket(access, S3Bucket.Condition.IF_NONE_MATCH);
-            case OSS -> new S3Bucket(access, S3Bucket.Condition.FORBID_OVERWRITE);
+            case S3, ECS, OCS -> new S3Bucket(access, "If-None-Match", "*");
+            case OSS -> new S3Bucket(access, "x-oss-forbid-overwrite", "true");
             case GCS -> new GcsBucket(access);
             case ABS -> new AzureBucket(access);
             case SWIFT -> new SwiftBucket(access);

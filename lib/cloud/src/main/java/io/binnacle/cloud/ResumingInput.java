@@ -8,6 +8,7 @@ import io.binnacle.objects.BulkInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -28,21 +29,17 @@ final class ResumingInput extends BulkInput {
         this.retries = retries;
         this.operation = operation;
         this.position = offset;
-        this.download = operation.run(this::start);
+        this.download = operation.run(this::request);
     }
 
-    private Bucket.Download start() throws IOException {
+    private Bucket.Download request() throws IOException {
         try {
-            return request();
+            return source.get(position == 0 ? null : "bytes=" + position + "-")
+                    .orElseThrow(() -> new NoSuchFileException(null, null, "no such object"));
         } catch (HttpError e) {
             if (!e.is(416)) throw e;
             return new Bucket.Download(InputStream.nullInputStream(), ""); // the offset is at the end
         }
-    }
-
-    private Bucket.Download request() throws IOException {
-        return source.get(position == 0 ? null : "bytes=" + position + "-")
-                .orElseThrow(() -> new NoSuchFileException(null, null, "no such object"));
     }
 
     /** Only attempts that bring no byte count against the limit. */
@@ -65,7 +62,7 @@ final class ResumingInput extends BulkInput {
     private void resume() throws IOException {
         close();
         Bucket.Download rest = request();
-        if (!rest.version().equals(download.version())) {
+        if (!Objects.equals(rest.version(), download.version())) {
             rest.bytes().close();
             throw new IOException("the object was replaced while it was being read");
         }

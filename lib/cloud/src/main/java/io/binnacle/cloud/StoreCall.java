@@ -20,17 +20,16 @@ record StoreCall(String action, String location) {
         try {
             return step.run();
         } catch (IOException e) {
-            String message = "cannot " + action + " " + location + ": " + e.getMessage();
+            String failed = "cannot " + action + " " + location + ": ";
+            String message = failed + e.getMessage();
             throw switch (e) {
                 case InterruptedIOException unused -> e;
                 case NoSuchFileException unused -> new NoSuchFileException(null, null, message);
                 case AccessDeniedException unused -> new AccessDeniedException(null, null, message);
                 case HttpError refusal
                 when refusal.isArchived() ->
-                    new ArchivedObject(
-                            "cannot " + action + " " + location + ": it lies in an archive tier; have the provider"
-                                    + " restore or rehydrate it, and exempt this prefix from the lifecycle rule ("
-                                    + e.getMessage() + ")");
+                    new ArchivedObject(failed + "it lies in an archive tier; have the provider restore or rehydrate it,"
+                            + " and exempt this prefix from the lifecycle rule (" + e.getMessage() + ")");
                 case HttpError refusal
                 when refusal.is(401) || refusal.is(403) -> new AccessDeniedException(null, null, message);
                 default -> new IOException(message);

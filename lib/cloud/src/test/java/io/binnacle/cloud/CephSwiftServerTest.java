@@ -30,7 +30,7 @@ final class CephSwiftServerTest extends SwiftServerTest {
     String logIn() throws IOException {
         Map<String, String> user = Map.of("X-Auth-User", "test:swift", "X-Auth-Key", "swiftsecret");
         return direct.send("GET", server.url() + "/auth/1.0", user, Body.NONE)
-                .finished()
+                .accepted()
                 .header("X-Auth-Token");
     }
 

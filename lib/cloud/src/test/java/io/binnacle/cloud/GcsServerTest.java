@@ -47,7 +47,7 @@ final class GcsServerTest extends ServerContract {
                         server.url() + target,
                         Map.of("Content-Type", "application/json"),
                         Body.of(Bytes.utf8(json)))
-                .finished();
+                .accepted();
     }
 
     @Test

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class LoginTest {
     private static final String AWS_METADATA_PROPERTY = "aws.ec2MetadataServiceEndpoint";
-    private static final String AWS_DEFAULTS_PROPERTY = "aws.defaultsMode";
+    private static final String AWS_CONFIG_PROPERTY = "aws.configFile";
 
     private StoreSetup setup;
     private Gateway server;
@@ -59,12 +59,15 @@ final class LoginTest {
         setup.variables.put("AWS_REGION", "eu-test-1");
         setup.variables.put("AZURE_STORAGE_ACCOUNT", "account");
         System.setProperty(AWS_METADATA_PROPERTY, metadata.url());
-        System.setProperty(AWS_DEFAULTS_PROPERTY, "auto"); // would make the SDK ask the machine for its region
+        // This mode would make the SDK ask the machine for its region.
+        System.setProperty(
+                AWS_CONFIG_PROPERTY,
+                setup.write("usual-config", "[default]\ndefaults_mode = auto").toString());
     }
 
     @AfterEach
     void onlyTheMachineLoginAskedTheMetadataService() throws IOException {
-        System.clearProperty(AWS_DEFAULTS_PROPERTY);
+        System.clearProperty(AWS_CONFIG_PROPERTY);
         System.clearProperty(AWS_METADATA_PROPERTY);
         setup.close();
         assertThat(!metadata.requests.isEmpty()).isEqualTo(asksMachine);

@@ -126,7 +126,7 @@ class S3ServerTest extends ServerContract {
 
     @Test
     void eachRaceOfUploadsInPartsHasOneWinner() throws Exception {
-        Bucket bucket = new S3Bucket(setup.access(Provider.S3, server.url()), S3Bucket.Condition.IF_NONE_MATCH);
+        Bucket bucket = new S3Bucket(setup.access(Provider.S3, server.url()), "If-None-Match", "*");
         ObjectStore store = new ForwardingStore(open("p")) {
             @Override
             public boolean create(String name, Content content) throws IOException {

@@ -59,7 +59,7 @@ final class StoreSetup implements Closeable {
     }
 
     ObjectStore open(Provider provider, String endpoint, String prefix) throws IOException {
-        return closedLater(CloudStore.open(provider, settings(endpoint, prefix), PAUSE, now::get));
+        return closedLater(new CloudStore(provider, settings(endpoint, prefix), PAUSE, now::get));
     }
 
     BucketAccess access(Provider provider, String endpoint) throws IOException {

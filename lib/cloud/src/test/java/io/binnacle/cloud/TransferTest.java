@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -82,16 +83,54 @@ final class TransferTest {
 
     @ParameterizedTest
     @CsvSource({
-        "Retry-After: 3, 3",
-        "retry-after: 86400, 20",
-        "'Retry-After: Fri, 01 Jan 2100 00:00:00 GMT', ''",
-        "x-ms-retry-after-ms: 86400000, ''"
+        "503, 'Retry-After: Fri, 01 Jan 2100 00:00:00 GMT'",
+        "503, x-ms-retry-after-ms: 86400000",
+        "307, Location: /b"
     })
-    void noClientIsAskedForALongPause(String header, String seconds) throws IOException {
-        Gateway gateway = setup.gateway((request, client) -> Gateway.reply(503, "", header));
+    void noClientIsAskedForALongPauseOrRedirected(int status, String header) throws IOException {
+        Gateway gateway = setup.gateway((request, client) -> Gateway.reply(status, "", header));
         var response = setup.transport().send("GET", gateway.url(), Map.of(), Body.NONE);
-        assertThat(response.header("Retry-After") + response.header("x-ms-retry-after-ms"))
-                .isEqualTo(seconds);
+        assertThat(response.header(header.substring(0, header.indexOf(':')))).isEmpty();
+    }
+
+    /** A store of Google's kind that gives these answers to the parts before the last, and then keeps them whole. */
+    private boolean uploadToGoogle(List<String> ranges, byte[]... answers) throws IOException {
+        Gateway gateway = setup.gateway((request, unused) -> {
+            if (request.method().equals("POST"))
+                return Gateway.reply(200, "", "Location: http://other.invalid/upload/1");
+            ranges.add(request.header("Content-Range"));
+            if (ranges.size() <= answers.length) return answers[ranges.size() - 1];
+            return ranges.getLast().endsWith("*")
+                    ? Gateway.reply(308, "", "Range: bytes=0-12582911")
+                    : Gateway.reply(200, "{}");
+        });
+        return setup.open(Provider.GCS, gateway.url(), "p").create("a", out -> out.write(new byte[(12 << 20) + 1]));
+    }
+
+    @Test
+    void aPartThatGoogleKeptOnlySomeOfIsRepeatedAndNeverPassedOver() throws IOException {
+        List<String> ranges = new CopyOnWriteArrayList<>();
+        assertThat(uploadToGoogle(ranges, Gateway.reply(308, ""), Gateway.reply(308, "", "Range: bytes=0-2582911")))
+                .isTrue();
+        String first = "bytes 0-12582911/*";
+        assertThat(ranges).containsExactly(first, first, first, "bytes 12582912-12582912/12582913");
+
+        ranges.clear();
+        assertThatThrownBy(() -> uploadToGoogle(ranges, Gateway.reply(200, "{}")))
+                .hasMessageEndingWith("kept only some of a part");
+        assertThat(ranges).containsExactly(first);
+    }
+
+    @Test
+    void googlesListingIsRepeatedWhenItBreaksOff() throws IOException {
+        var count = new AtomicInteger();
+        Gateway gateway = setup.gateway((request, unused) -> {
+            byte[] whole = Gateway.reply(200, "{\"kind\":\"storage#objects\"}");
+            return count.incrementAndGet() == 2 ? whole : Arrays.copyOf(whole, whole.length - 1);
+        });
+        ObjectStore store = setup.open(Provider.GCS, gateway.url(), "p");
+        assertThat(store.list("", "")).isEmpty();
+        assertThat(count).hasValue(2);
     }
 
     @Test
@@ -179,7 +218,7 @@ final class TransferTest {
 
     @Test
     void aListingThatRunsInACircleFails() {
-        assertThatThrownBy(() -> Pages.readAll(unused -> "again")).hasMessageContaining("does not end");
+        assertThatThrownBy(() -> Pages.readAll((marker, found) -> "again")).hasMessageContaining("does not end");
     }
 
     @Test

@@ -13,34 +13,29 @@ public abstract class ForwardingStore implements ObjectStore {
         this.store = store;
     }
 
-    /** The store that receives the calls about objects. A subclass may choose another one. */
-    protected ObjectStore target() throws IOException {
-        return store;
-    }
-
     @Override
     public boolean create(String name, Content content) throws IOException {
-        return target().create(name, content);
+        return store.create(name, content);
     }
 
     @Override
     public InputStream read(String name, long offset) throws IOException {
-        return target().read(name, offset);
+        return store.read(name, offset);
     }
 
     @Override
     public List<StoredObject> list(String folder, String after) throws IOException {
-        return target().list(folder, after);
+        return store.list(folder, after);
     }
 
     @Override
     public boolean delete(String name) throws IOException {
-        return target().delete(name);
+        return store.delete(name);
     }
 
     @Override
     public List<String> limits() throws IOException {
-        return target().limits();
+        return store.limits();
     }
 
     @Override

@@ -21,6 +21,7 @@ public final class Etcdbrctl {
 
     /** Runs the program and exits the JVM with its exit code. SIGINT and SIGTERM interrupt the command. */
     public static void main(String[] arguments) {
+        System.setProperty("slf4j.internal.verbosity", "ERROR"); // the stores' clients log, and nobody listens here
         Console console = Console.ofProcess();
         Log log = new Log(console.err(), Log.INFO);
         Thread command = Thread.currentThread();

@@ -16,18 +16,15 @@ import com.azure.core.http.policy.ExponentialBackoff;
 import com.azure.core.http.policy.HttpPipelinePolicy;
 import com.azure.core.http.policy.HttpPipelineSyncPolicy;
 import com.azure.core.http.policy.RetryPolicy;
-import com.azure.core.http.rest.PagedResponse;
 import com.azure.core.util.BinaryData;
 import com.azure.core.util.Context;
 import com.azure.storage.blob.BlobContainerClient;
 import com.azure.storage.blob.BlobServiceClientBuilder;
 import com.azure.storage.blob.BlobServiceVersion;
 import com.azure.storage.blob.models.BlobItem;
-import com.azure.storage.blob.models.BlobItemProperties;
 import com.azure.storage.blob.models.BlobListDetails;
 import com.azure.storage.blob.models.BlobRequestConditions;
 import com.azure.storage.blob.models.ListBlobsOptions;
-import com.azure.storage.blob.options.BlockBlobCommitBlockListOptions;
 import com.azure.storage.blob.options.BlockBlobSimpleUploadOptions;
 import com.azure.storage.blob.options.BlockBlobStageBlockOptions;
 import com.azure.storage.blob.specialized.BlockBlobClient;
@@ -45,6 +42,7 @@ import io.binnacle.cloud.http.Retries;
 import io.binnacle.objects.StoredObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -60,6 +58,8 @@ public final class AzureBucket implements Bucket {
     /** The first version that can start a listing at a name. The SDK's default may not have reached every region. */
     private static final BlobServiceVersion VERSION = BlobServiceVersion.V2026_02_06;
 
+    private static final String SERVICE = "from Azure Blob Storage";
+
     private final BlobServiceVersion version;
     private final BlobContainerClient container;
     private final Retries retries;
@@ -69,19 +69,16 @@ public final class AzureBucket implements Bucket {
     /** Checks the credentials' form. Sends no request. */
     public AzureBucket(BucketAccess access) throws IOException {
         Credentials credentials = access.credentials().withDefault("domain", "blob.core.windows.net");
-        String own = access.settings().endpoint().isEmpty()
-                ? credentials.get("serviceEndpoint", "")
-                : access.settings().endpoint();
-        String endpoint = access.endpoint(
-                own.isEmpty()
-                        ? "https://" + credentials.word("storageAccount") + "." + credentials.word("domain")
-                        : own);
+        String own = access.settings().endpointOr(credentials.get("serviceEndpoint", ""));
+        if (own.isEmpty()) own = "https://" + credentials.word("storageAccount") + "." + credentials.word("domain");
+        String endpoint = access.endpoint(own);
         var pipeline = new HttpPipelineBuilder()
                 .httpClient(new AzureTransport(access.transport()))
                 .policies(policies(access, endpoint))
                 .build();
         this.warnings = access.settings().environment().warnings();
-        this.retries = Retries.leftToClient(thrown -> thrown instanceof AzureException ? foreignResponse() : null);
+        this.retries =
+                Retries.leftToClient(thrown -> thrown instanceof AzureException ? HttpError.foreign(SERVICE) : null);
         String wanted = credentials.get("apiVersion", VERSION.getVersion());
         this.version = Arrays.stream(BlobServiceVersion.values())
                 .filter(each -> each.getVersion().equals(wanted))
@@ -104,10 +101,13 @@ public final class AzureBucket implements Bucket {
                         return thrown instanceof BrokenTransfer;
                     }
                 });
-        HttpPipelinePolicy login = login(access, endpoint);
-        return login instanceof AzureLogin
-                ? new HttpPipelinePolicy[] {new Refusals(), login, retry, new AddDatePolicy()}
-                : new HttpPipelinePolicy[] {new Refusals(), retry, new AddDatePolicy(), login};
+        Credentials credentials = access.credentials();
+        if (!access.settings().machineLogin() && (credentials.has("storageKey") || credentials.has("sasToken"))) {
+            return new HttpPipelinePolicy[] {new Refusals(), retry, new AddDatePolicy(), signature(credentials)};
+        }
+        var login = new AzureLogin(access);
+        if (!endpoint.startsWith("https:")) throw new IOException("a login by token needs an https endpoint");
+        return new HttpPipelinePolicy[] {new Refusals(), login, retry, new AddDatePolicy()};
     }
 
     /** Throws a refusal with the code from its header, whichever way the SDK would have reported it. */
@@ -115,32 +115,21 @@ public final class AzureBucket implements Bucket {
         @Override
         protected HttpResponse afterReceivedResponse(HttpPipelineCallContext call, HttpResponse response) {
             if (response.getStatusCode() >= 300) {
-                throw new UncheckedIOException(new HttpError(
-                        response.getStatusCode(),
-                        response.getHeaderValue(HttpHeaderName.fromString("x-ms-error-code")),
-                        response.getBodyAsBinaryData().toString().replaceAll("<[^<>]*>", " ")));
+                String code = response.getHeaderValue(HttpHeaderName.fromString("x-ms-error-code"));
+                String text = response.getBodyAsBinaryData().toString().replaceAll("<[^<>]*>", " ");
+                throw new UncheckedIOException(new HttpError(response.getStatusCode(), code, text));
             }
             if (response.getHeaderValue(HttpHeaderName.X_MS_REQUEST_ID) != null) return response;
             response.close();
-            throw new UncheckedIOException(foreignResponse()); // the SDK would read it as an empty listing
+            throw new UncheckedIOException(HttpError.foreign(SERVICE)); // the SDK would read it as an empty listing
         }
     }
 
-    private static IOException foreignResponse() {
-        return new IOException("the response is not from Azure Blob Storage; check the endpoint");
-    }
-
-    private static HttpPipelinePolicy login(BucketAccess access, String endpoint) throws IOException {
-        Credentials credentials = access.credentials();
-        if (!access.settings().machineLogin() && !credentials.has("storageKey") && credentials.has("sasToken")) {
+    private static HttpPipelinePolicy signature(Credentials credentials) throws IOException {
+        if (!credentials.has("storageKey")) {
             String signature = credentials.get("sasToken");
             if (!signature.matches("[\\w%&=?.:+/,~-]+")) throw credentials.invalid("sasToken must be a URL's query");
             return new AzureSasCredentialPolicy(new AzureSasCredential(signature), false);
-        }
-        if (access.settings().machineLogin() || !credentials.has("storageKey")) {
-            var login = new AzureLogin(access);
-            if (!endpoint.startsWith("https:")) throw new IOException("a login by token needs an https endpoint");
-            return login;
         }
         String key = credentials.get("storageKey");
         if (key.length() % 4 != 0 || !key.matches("[A-Za-z0-9+/]+={0,2}")) {
@@ -155,11 +144,7 @@ public final class AzureBucket implements Bucket {
     }
 
     private static BinaryData data(Bytes bytes) {
-        return BinaryData.fromStream(Body.of(bytes).source().get(), (long) bytes.length());
-    }
-
-    private static BlobRequestConditions ifAbsent() {
-        return new BlobRequestConditions().setIfNoneMatch("*");
+        return BinaryData.fromStream(Body.stream(bytes), (long) bytes.length());
     }
 
     private static boolean isTaken(HttpError refusal) {
@@ -170,82 +155,56 @@ public final class AzureBucket implements Bucket {
         return refusal.is("BlobImmutableDueToPolicy") || refusal.is("BlobImmutableDueToLegalHold");
     }
 
-    private static boolean isMissing(HttpError refusal) {
-        return refusal.is("BlobNotFound");
-    }
-
     @Override
     public boolean put(String key, Bytes content) throws IOException {
-        byte[] md5 = Body.md5(content);
-        return retries.unless(AzureBucket::isTaken, () -> {
-                    var upload = new BlockBlobSimpleUploadOptions(data(content))
-                            .setContentMd5(md5)
-                            .setRequestConditions(ifAbsent());
-                    return blob(key).uploadWithResponse(upload, null, Context.NONE);
-                })
+        var upload = new BlockBlobSimpleUploadOptions(data(content))
+                .setContentMd5(Body.md5(content))
+                .setRequestConditions(new BlobRequestConditions().setIfNoneMatch("*"));
+        return retries.unless(AzureBucket::isTaken, () -> blob(key).uploadWithResponse(upload, null, Context.NONE))
                 .isPresent();
     }
 
+    /** All writers of a name share its uncommitted blocks, so their ids are random. */
     @Override
     public Upload begin(String key) {
-        return new Blocks(blob(key));
-    }
-
-    /** All writers of a name share its uncommitted blocks, so their ids are random. */
-    private final class Blocks implements Upload {
-        private final BlockBlobClient blob;
-        private final List<String> ids = new ArrayList<>();
-
-        Blocks(BlockBlobClient blob) {
-            this.blob = blob;
-        }
-
-        @Override
-        public void add(Bytes part) throws IOException {
-            String id = Base64.getEncoder()
-                    .encodeToString(UUID.randomUUID().toString().getBytes(UTF_8));
-            byte[] md5 = Body.md5(part);
-            retries.run(() -> blob.stageBlockWithResponse(
-                    new BlockBlobStageBlockOptions(id, data(part)).setContentMd5(md5), null, Context.NONE));
-            ids.add(id);
-        }
-
-        @Override
-        public boolean complete(Bytes last) throws IOException {
-            add(last);
-            var commit = new BlockBlobCommitBlockListOptions(ids).setRequestConditions(ifAbsent());
-            try {
-                retries.run(() -> blob.commitBlockListWithResponse(commit, null, Context.NONE));
-                return true;
-            } catch (HttpError e) {
-                // Another writer's commit discards our blocks.
-                if (isTaken(e) || (e.is("InvalidBlockList") && exists())) return false;
-                throw e;
+        BlockBlobClient blob = blob(key);
+        List<String> ids = new ArrayList<>();
+        return new Upload() {
+            @Override
+            public void add(Bytes part) throws IOException {
+                String id = Base64.getEncoder()
+                        .encodeToString(UUID.randomUUID().toString().getBytes(UTF_8));
+                var block = new BlockBlobStageBlockOptions(id, data(part)).setContentMd5(Body.md5(part));
+                retries.run(() -> blob.stageBlockWithResponse(block, null, Context.NONE));
+                ids.add(id);
             }
-        }
 
-        private boolean exists() throws IOException {
-            return retries.unless(AzureBucket::isMissing, blob::getProperties).isPresent();
-        }
-
-        @Override
-        public void abort() {
-            // Uncommitted blocks are invisible, and the store drops them after a week.
-        }
+            @Override
+            public boolean complete(Bytes last) throws IOException {
+                add(last);
+                try {
+                    return retries.unless(AzureBucket::isTaken, () -> blob.commitBlockList(ids, /* overwrite= */ false))
+                            .isPresent();
+                } catch (HttpError e) {
+                    // Another writer's commit discards our blocks.
+                    if (e.is("InvalidBlockList")
+                            && retries.unless(404, blob::getProperties).isPresent()) return false;
+                    throw e;
+                }
+            }
+        };
     }
 
     /** The SDK's own stream would buffer the object block by block, with a request for each. */
     @Override
     public Optional<Download> get(String key, @Nullable String range) throws IOException {
-        return retries.unless(AzureBucket::isMissing, () -> {
+        return retries.unless(refusal -> refusal.is("BlobNotFound"), () -> {
             var request = new HttpRequest(HttpMethod.GET, blob(key).getBlobUrl())
                     .setHeader(HttpHeaderName.fromString("x-ms-version"), version.getVersion())
                     .setHeader(HttpHeaderName.CONTENT_LENGTH, "0") // the SDK signs a missing length wrongly
                     .setHeader(HttpHeaderName.RANGE, range);
             HttpResponse response = container.getHttpPipeline().sendSync(request, AzureTransport.DOWNLOAD);
-            return new Download(
-                    response.getBodyAsBinaryData().toStream(),
-                    String.valueOf(response.getHeaders().getValue(HttpHeaderName.ETAG)));
+            return new Download(response.getBodyAsInputStreamSync(), response.getHeaderValue(HttpHeaderName.ETAG));
         });
     }
 
@@ -269,34 +228,28 @@ public final class AzureBucket implements Bucket {
     }
 
     private List<StoredObject> listAll(ListBlobsOptions options) throws IOException {
-        List<StoredObject> found = new ArrayList<>();
-        Pages.<String>readAll(token -> {
-            PagedResponse<BlobItem> page = retries.run(() -> container
-                    .listBlobs(options, token, null)
-                    .iterableByPage()
-                    .iterator()
-                    .next());
+        return Pages.<String, StoredObject>readAll((token, found) -> {
+            var pages = container.listBlobs(options, token, null).iterableByPage();
+            var page = retries.run(() -> pages.iterator().next());
             for (BlobItem item : page.getValue()) {
                 if (Bucket.isExcluded(item.getTags())) continue;
-                BlobItemProperties blob = item.getProperties();
-                found.add(new StoredObject(
-                        item.getName(),
-                        blob.getContentLength(),
-                        blob.getLastModified().toInstant()));
+                var blob = item.getProperties();
+                Instant created = blob.getLastModified().toInstant();
+                found.add(new StoredObject(item.getName(), blob.getContentLength(), created));
             }
             return page.getContinuationToken();
         });
-        return found;
     }
 
     @Override
     public boolean delete(String key) throws IOException {
         try {
-            retries.unless(AzureBucket::isMissing, () -> blob(key).deleteWithResponse(null, null, null, Context.NONE));
+            retries.run(() -> blob(key).deleteWithResponse(null, null, null, Context.NONE));
             return true;
         } catch (HttpError e) {
             // A snapshot or a lease is somebody's wish to keep the blob.
             if (isRetained(e) || e.is("SnapshotsPresent") || e.is("LeaseIdMissing")) return false;
+            if (e.is("BlobNotFound")) return true;
             throw e;
         }
     }

@@ -8,12 +8,10 @@ import com.azure.core.http.HttpRequest;
 import com.azure.core.http.HttpResponse;
 import com.azure.core.util.BinaryData;
 import com.azure.core.util.Context;
-import io.binnacle.base.Bytes;
 import io.binnacle.cloud.http.Body;
 import io.binnacle.cloud.http.Response;
 import io.binnacle.cloud.http.Transport;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
@@ -22,15 +20,9 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Sends the SDK's requests through our transport. Thread-safe. */
-final class AzureTransport implements HttpClient {
+record AzureTransport(Transport transport) implements HttpClient {
     /** The context of a request whose response is an object's content. All other responses are read at once. */
     static final Context DOWNLOAD = new Context(AzureTransport.class, true);
-
-    private final Transport transport;
-
-    AzureTransport(Transport transport) {
-        this.transport = transport;
-    }
 
     @Override
     public Mono<HttpResponse> send(HttpRequest request) {
@@ -40,92 +32,74 @@ final class AzureTransport implements HttpClient {
     @Override
     public HttpResponse sendSync(HttpRequest request, Context context) {
         BinaryData data = request.getBodyAsBinaryData();
-        Body body = Body.NONE;
-        if (data != null) {
-            body = data.getLength() == null
-                    ? Body.of(Bytes.of(data.toBytes()))
-                    : new Body(data.getLength(), data::toStream);
-        }
+        if (data != null && data.getLength() == null) data = BinaryData.fromBytes(data.toBytes());
+        Body body = data == null ? Body.NONE : new Body(data.getLength(), data::toStream);
         try {
+            String url = request.getUrl().toString();
             Response response = transport.send(
-                    request.getHttpMethod().name(),
-                    request.getUrl().toString(),
-                    request.getHeaders().toMap(),
-                    body);
-            boolean download = context.getData(AzureTransport.class).isPresent() && response.status() < 300;
-            return new Received(
-                    request,
-                    response,
-                    download
-                            ? BinaryData.fromStream(response.body())
-                            : BinaryData.fromBytes(response.document().toByteArray()));
+                    request.getHttpMethod().name(), url, request.getHeaders().toMap(), body);
+            BinaryData content = context.getData(AzureTransport.class).isPresent()
+                    ? BinaryData.fromStream(response.body())
+                    : BinaryData.fromBytes(response.document().toByteArray());
+            return received(request, response, content);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static final class Received extends HttpResponse {
-        private final int status;
-        private final HttpHeaders headers;
-        private final BinaryData body;
-        private final InputStream source;
+    private static HttpResponse received(HttpRequest request, Response response, BinaryData body) {
+        HttpHeaders headers = new HttpHeaders().setAll(response.headers().map());
+        return new HttpResponse(request) {
 
-        Received(HttpRequest request, Response response, BinaryData body) {
-            super(request);
-            this.status = response.status();
-            this.headers = new HttpHeaders().setAll(response.headers().map());
-            this.body = body;
-            this.source = response.body();
-        }
-
-        @Override
-        public void close() {
-            try {
-                source.close();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
+            @Override
+            public void close() {
+                try {
+                    response.body().close();
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
             }
-        }
 
-        @Override
-        public int getStatusCode() {
-            return status;
-        }
+            @Override
+            public int getStatusCode() {
+                return response.status();
+            }
 
-        @Override
-        @Deprecated
-        public @Nullable String getHeaderValue(String name) {
-            return headers.getValue(name);
-        }
+            @Override
+            @Deprecated
+            public @Nullable String getHeaderValue(String name) {
+                return headers.getValue(name);
+            }
 
-        @Override
-        public HttpHeaders getHeaders() {
-            return headers;
-        }
+            @Override
+            public HttpHeaders getHeaders() {
+                return headers;
+            }
 
-        @Override
-        public BinaryData getBodyAsBinaryData() {
-            return body;
-        }
+            @Override
+            public BinaryData getBodyAsBinaryData() {
+                return body;
+            }
 
-        @Override
-        public Flux<ByteBuffer> getBody() {
-            return body.toFluxByteBuffer();
-        }
+            @Override
+            public Flux<ByteBuffer> getBody() {
+                return body.toFluxByteBuffer();
+            }
 
-        @Override
-        public Mono<byte[]> getBodyAsByteArray() {
-            return Mono.fromCallable(body::toBytes);
-        }
+            @Override
+            public Mono<byte[]> getBodyAsByteArray() {
+                return Mono.fromCallable(body::toBytes);
+            }
 
-        @Override
-        public Mono<String> getBodyAsString() {
-            return getBodyAsString(UTF_8);
-        }
+            @Override
+            public Mono<String> getBodyAsString() {
+                return getBodyAsString(UTF_8);
+            }
 
-        @Override
-        public Mono<String> getBodyAsString(Charset charset) {
-            return getBodyAsByteArray().map(bytes -> new String(bytes, charset));
-        }
+            @Override
+            public Mono<String> getBodyAsString(Charset charset) {
+                return getBodyAsByteArray().map(bytes -> new String(bytes, charset));
+            }
+        };
     }
 }

@@ -20,8 +20,11 @@ public interface Bucket {
         /** Sends the last part, which is not empty, and creates the object. False if the key is taken. */
         boolean complete(Bytes last) throws IOException;
 
-        /** Discards the parts. Must not harm an object whose completion was never confirmed. */
-        void abort() throws IOException;
+        /**
+         * Discards the parts, unless the store hides them and drops them after a week by itself. Must not harm an
+         * object whose completion was never confirmed.
+         */
+        default void abort() throws IOException {}
     }
 
     /**
@@ -30,7 +33,7 @@ public interface Bucket {
      * @param bytes from the requested offset on
      * @param version differs if the object was replaced
      */
-    record Download(InputStream bytes, String version) {}
+    record Download(InputStream bytes, @Nullable String version) {}
 
     /** Creates an object that fits in one part. False if the key is taken. */
     boolean put(String key, Bytes content) throws IOException;

@@ -33,6 +33,11 @@ public record CloudSettings(
                 container, other, endpoint, authorities, machineLogin, timeout, partBytesMin, overlap, environment);
     }
 
+    /** The endpoint that the operator chose, or else this one. */
+    public String endpointOr(String usual) {
+        return endpoint.isEmpty() ? usual : endpoint;
+    }
+
     /** What all keys start with. The closing slash keeps {@code etcd-main} apart from {@code etcd-main2}. */
     public String keyPrefix() {
         return prefix.isEmpty() || prefix.endsWith("/") ? prefix : prefix + "/";

@@ -3,7 +3,6 @@ package io.binnacle.cloud.bucket;
 import io.binnacle.base.text.GoNumbers;
 import java.io.IOException;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -26,9 +25,7 @@ public record Credentials(String origin, Map<String, String> values) {
 
     /** A copy in which a missing value is filled in. */
     public Credentials withDefault(String name, String value) {
-        Map<String, String> more = new HashMap<>(values);
-        if (!has(name)) more.put(name, value);
-        return new Credentials(origin, more);
+        return withDefaults(new Credentials(origin, Map.of(name, value)));
     }
 
     /** A copy in which all missing values are filled in. */

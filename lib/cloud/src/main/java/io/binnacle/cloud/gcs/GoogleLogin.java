@@ -15,7 +15,6 @@ import io.binnacle.cloud.http.BrokenTransfer;
 import io.binnacle.cloud.http.HttpError;
 import io.binnacle.cloud.http.Retries;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.List;
 
 /**
@@ -49,7 +48,7 @@ final class GoogleLogin {
 
     private static GoogleCredentials account(BucketAccess access) throws IOException {
         Credentials credentials = access.credentials();
-        var transport = new GoogleTransport(access.loginTransport());
+        var transport = new GoogleTransport(access.loginTransport(), false);
         boolean machine = access.settings().machineLogin();
         if (machine && !credentials.has("document")) {
             return ComputeEngineCredentials.newBuilder()
@@ -64,8 +63,8 @@ final class GoogleLogin {
                 throw credentials.invalid("credential_source asks a metadata address; give --store-login machine");
             }
         }
-        try (InputStream in = Body.of(document).source().get()) {
-            GoogleCredentials account = GoogleCredentials.fromStream(in, () -> transport);
+        try {
+            GoogleCredentials account = GoogleCredentials.fromStream(Body.stream(document), () -> transport);
             return account.createScopedRequired() ? account.createScoped(StorageScopes.DEVSTORAGE_READ_WRITE) : account;
         } catch (IOException | RuntimeException e) {
             // The library reports a missing field by any kind of exception, whose message may quote the key.

@@ -20,12 +20,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends the requests of Google's client through our transport. Thread-safe. */
 final class GoogleTransport extends HttpTransport {
-    private static final int INCOMPLETE = 308;
-
     private final Transport transport;
+    private final boolean streams;
 
-    GoogleTransport(Transport transport) {
+    /** Unless it streams, it reads each response at once, so that the client repeats one that breaks off. */
+    GoogleTransport(Transport transport, boolean streams) {
         this.transport = transport;
+        this.streams = streams;
     }
 
     @Override
@@ -42,7 +43,8 @@ final class GoogleTransport extends HttpTransport {
                 if (getContentType() != null) headers.put("Content-Type", getContentType());
                 if (getContentEncoding() != null) headers.put("Content-Encoding", getContentEncoding());
                 try {
-                    return new Received(send(method, url, headers, body(this)));
+                    Response response = transport.send(method, url, headers, body(this));
+                    return received(streams ? response : response.buffered());
                 } catch (BrokenTransfer e) {
                     throw e;
                 } catch (IOException e) {
@@ -61,86 +63,64 @@ final class GoogleTransport extends HttpTransport {
         return Body.of(Bytes.of(copy.toByteArray()));
     }
 
-    /** All but an object's content is read at once, so that the client repeats a request whose response breaks off. */
-    private Response send(String method, String url, Map<String, String> headers, Body body) throws IOException {
-        Response response = transport.send(method, url, headers, body);
-        int status = response.status();
-        if (status < 300 && url.contains("alt=media")) return response;
-        String range = headers.getOrDefault("Content-Range", "");
-        boolean part = status == INCOMPLETE && !range.isEmpty();
-        // A redirect is thrown here, or the client would follow it.
-        Bytes document = (status >= 400 || part ? response : response.accepted()).document();
-        if (part && !range.endsWith(response.header("Range").replaceFirst(".*-|", "-") + "/*")) {
-            throw new BrokenTransfer("the store kept only some of a part");
-        }
-        return new Response(
-                part ? 200 : status,
-                response.headers(),
-                Body.of(document).source().get());
-    }
+    private static LowLevelHttpResponse received(Response response) {
+        List<String> names = List.copyOf(response.headers().map().keySet());
+        return new LowLevelHttpResponse() {
 
-    private static final class Received extends LowLevelHttpResponse {
-        private final Response response;
-        private final List<String> names;
+            @Override
+            public InputStream getContent() {
+                return response.body();
+            }
 
-        Received(Response response) {
-            this.response = response;
-            this.names = List.copyOf(response.headers().map().keySet());
-        }
+            @Override
+            public @Nullable String getContentEncoding() {
+                return response.headers().firstValue("Content-Encoding").orElse(null);
+            }
 
-        @Override
-        public InputStream getContent() {
-            return response.body();
-        }
+            @Override
+            public long getContentLength() {
+                return response.headers().firstValueAsLong("Content-Length").orElse(-1);
+            }
 
-        @Override
-        public @Nullable String getContentEncoding() {
-            return response.headers().firstValue("Content-Encoding").orElse(null);
-        }
+            @Override
+            public @Nullable String getContentType() {
+                return response.headers().firstValue("Content-Type").orElse(null);
+            }
 
-        @Override
-        public long getContentLength() {
-            return response.headers().firstValueAsLong("Content-Length").orElse(-1);
-        }
+            @Override
+            public String getStatusLine() {
+                return "HTTP/1.1 " + response.status();
+            }
 
-        @Override
-        public @Nullable String getContentType() {
-            return response.headers().firstValue("Content-Type").orElse(null);
-        }
+            @Override
+            public int getStatusCode() {
+                return response.status();
+            }
 
-        @Override
-        public String getStatusLine() {
-            return "HTTP/1.1 " + response.status();
-        }
+            @Override
+            public String getReasonPhrase() {
+                return "";
+            }
 
-        @Override
-        public int getStatusCode() {
-            return response.status();
-        }
+            @Override
+            public int getHeaderCount() {
+                return names.size();
+            }
 
-        @Override
-        public String getReasonPhrase() {
-            return "";
-        }
+            @Override
+            public String getHeaderName(int index) {
+                return names.get(index);
+            }
 
-        @Override
-        public int getHeaderCount() {
-            return names.size();
-        }
+            @Override
+            public String getHeaderValue(int index) {
+                return response.header(names.get(index));
+            }
 
-        @Override
-        public String getHeaderName(int index) {
-            return names.get(index);
-        }
-
-        @Override
-        public String getHeaderValue(int index) {
-            return response.header(names.get(index));
-        }
-
-        @Override
-        public void disconnect() throws IOException {
-            response.body().close();
-        }
+            @Override
+            public void disconnect() throws IOException {
+                response.body().close();
+            }
+        };
     }
 }

@@ -1,10 +1,9 @@
 package io.binnacle.cloud.http;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Digests;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.function.Supplier;
 
@@ -19,18 +18,18 @@ public record Body(long length, Supplier<InputStream> source) {
 
     /** A body that reads the bytes without copying them. */
     public static Body of(Bytes bytes) {
-        return new Body(bytes.length(), () -> new ByteArrayInputStream(bytes.array(), bytes.offset(), bytes.length()));
+        return new Body(bytes.length(), () -> stream(bytes));
+    }
+
+    public static InputStream stream(Bytes bytes) {
+        return new ByteArrayInputStream(bytes.array(), bytes.offset(), bytes.length());
     }
 
     /** The checksum that all providers accept, with which they reject a body that was damaged on its way. */
     public static byte[] md5(Bytes bytes) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("MD5");
-            digest.update(bytes.array(), bytes.offset(), bytes.length());
-            return digest.digest();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java runtime has no MD5", e);
-        }
+        var digest = Digests.md5();
+        digest.update(bytes.asByteBuffer());
+        return digest.digest();
     }
 
     /** The same checksum in base64. */

@@ -2,7 +2,6 @@ package io.binnacle.cloud.http;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -10,11 +9,10 @@ import org.jspecify.annotations.Nullable;
 /** A response with an error status. */
 public final class HttpError extends IOException {
     private static final int MESSAGE_CHARS_MAX = 400;
-    private static final Set<Integer> TRANSIENT_STATUSES = Set.of(408, 429, 498, 500, 502, 503, 504);
+    public static final Set<Integer> TRANSIENT_STATUSES = Set.of(408, 429, 498, 500, 502, 503, 504);
 
     private final int status;
     private final String code;
-    private Duration retryAfter = Duration.ZERO;
 
     /** Takes the provider's error code and explanation, where the response has them. */
     public HttpError(int status, @Nullable String code, @Nullable String explanation) {
@@ -28,18 +26,9 @@ public final class HttpError extends IOException {
         return new AccessDeniedException(null, null, "the login failed: " + oneLine(reason));
     }
 
-    /** The pause that a {@code Retry-After} header asks for, if it holds seconds. */
-    public static Duration pause(@Nullable String seconds) {
-        return Duration.ofSeconds(seconds != null && seconds.matches("\\d{1,9}") ? Long.parseLong(seconds) : 0);
-    }
-
-    HttpError retryAfter(String seconds) {
-        retryAfter = pause(seconds);
-        return this;
-    }
-
-    Duration retryAfter() {
-        return retryAfter;
+    /** A success from a server of another kind, which must not be read as an empty store. */
+    public static IOException foreign(String expected) {
+        return new IOException("the response is not " + expected + "; check the endpoint");
     }
 
     private static String oneLine(String text) {
@@ -63,10 +52,6 @@ public final class HttpError extends IOException {
 
     /** Whether the same request may succeed a moment later. */
     public boolean isTransient() {
-        return isTransient(status);
-    }
-
-    public static boolean isTransient(int status) {
         return TRANSIENT_STATUSES.contains(status);
     }
 }

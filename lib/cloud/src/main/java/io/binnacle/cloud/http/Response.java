@@ -1,7 +1,6 @@
 package io.binnacle.cloud.http;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpHeaders;
@@ -24,19 +23,12 @@ public record Response(int status, HttpHeaders headers, InputStream body) {
     /** Returns this response, or throws a {@link HttpError} if it is not a success. */
     public Response accepted() throws IOException {
         if (status >= 200 && status < 300) return this;
-        throw new HttpError(status, null, document().toUtf8().replaceAll("<[^<>]*>", " "))
-                .retryAfter(header("Retry-After"));
+        throw new HttpError(status, null, document().toUtf8().replaceAll("<[^<>]*>", " "));
     }
 
-    /** Reads the body of a success to its end, which frees the connection. */
-    public Response finished() throws IOException {
-        accepted().document();
-        return this;
-    }
-
-    /** Reads the body of a success. */
-    public Json json() throws IOException {
-        return Json.parse(accepted().document());
+    /** This response with its body in memory, so that a body that breaks off fails the attempt and not its reader. */
+    public Response buffered() throws IOException {
+        return new Response(status, headers, Body.stream(document()));
     }
 
     /** Reads and closes a body that is not an object's content. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +16,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Repeats what no library repeats: requests to Swift, downloads that break, and most of Google's logins. The providers'
  * clients repeat their own requests, within the same limits. Thread-safe.
+ *
+ * @param translation gives the failure that an exception of a provider's client stands for, or null
  */
-public final class Retries {
+public record Retries(int attempts, Duration firstPause, Function<Exception, @Nullable IOException> translation) {
     public static final int ATTEMPTS = 5;
     public static final Duration FIRST_PAUSE = Duration.ofMillis(250);
     public static final Duration PAUSE_MAX = Duration.ofSeconds(20);
@@ -27,31 +30,14 @@ public final class Retries {
         T run() throws IOException;
     }
 
-    /** Recognises the exceptions of a provider's client. */
-    public interface Translation {
-        /** The failure that the exception stands for, or null if it is not the client's. */
-        @Nullable
-        IOException of(Exception thrown);
-    }
-
-    private final Duration firstPause;
-    private final Translation translation;
-    private final int attempts;
-
     /** For requests that are sent without a provider's client. */
     public Retries(Duration firstPause) {
-        this(firstPause, unused -> null, ATTEMPTS);
-    }
-
-    private Retries(Duration firstPause, Translation translation, int attempts) {
-        this.firstPause = firstPause;
-        this.translation = translation;
-        this.attempts = attempts;
+        this(ATTEMPTS, firstPause, unused -> null);
     }
 
     /** For a client that repeats its requests, so that only its failures need translating. */
-    public static Retries leftToClient(Translation translation) {
-        return new Retries(Duration.ZERO, translation, 1);
+    public static Retries leftToClient(Function<Exception, @Nullable IOException> translation) {
+        return new Retries(1, Duration.ZERO, translation);
     }
 
     /** Returns the result of the first attempt that succeeds. */
@@ -75,15 +61,17 @@ public final class Retries {
         }
     }
 
+    public <T> Optional<T> unless(int status, Call<T> call) throws IOException {
+        return unless(refusal -> refusal.is(status), call);
+    }
+
     /** Waits after a failed attempt, counted from 1, or throws its failure if there is to be no other. */
     public void backOff(int attempt, IOException failure) throws IOException {
         boolean passing =
                 failure instanceof BrokenTransfer || (failure instanceof HttpError refusal && refusal.isTransient());
         if (!passing || attempt >= attempts) throw failure;
         long nanos = firstPause.toNanos() << (attempt - 1);
-        long asked = failure instanceof HttpError refusal ? refusal.retryAfter().toNanos() : 0;
-        Pause.REAL.waitNanos(
-                Math.clamp(asked, nanos + ThreadLocalRandom.current().nextLong(nanos / 2), PAUSE_MAX.toNanos()));
+        Pause.REAL.waitNanos(nanos + ThreadLocalRandom.current().nextLong(nanos / 2));
     }
 
     /** Makes a single attempt, and takes our own failures out of the exceptions that the client wraps them in. */
@@ -99,7 +87,7 @@ public final class Retries {
                     throw (IOException) cause;
                 }
             }
-            IOException translated = translation.of(e);
+            IOException translated = translation.apply(e);
             if (translated != null) throw translated;
             if (e instanceof RuntimeException && e.getCause() instanceof IOException wrapped) throw wrapped;
             throw e;

@@ -24,16 +24,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests that may take any time as long as bytes keep moving. The clients' own stacks limit either the whole
- * request, and so an object's size, or only its reads. Redirects are never followed. Thread-safe.
+ * request, and so an object's size, or only its reads. Redirects are never followed, and a store that asks for a
+ * pause gets it before its refusal is returned. Thread-safe.
  */
 public final class Transport implements Closeable {
     private static final Set<String> SET_BY_THE_JDK = Set.of("connection", "content-length", "expect", "host");
@@ -62,7 +63,7 @@ public final class Transport implements Closeable {
         return new Transport(client.sslContext(), rest, timeout);
     }
 
-    /** Makes one attempt, and returns once the response's headers have arrived. */
+    /** Makes one attempt. Only a successful {@code GET} leaves its body to be fetched. */
     public Response send(String method, String url, Map<String, String> headers, Body body) throws IOException {
         URI target = Urls.parse("the address of a request", url);
         var movedNanos = new AtomicLong(System.nanoTime());
@@ -78,33 +79,38 @@ public final class Transport implements Closeable {
         proxies.authorization(target).ifPresent(value -> request.header("Proxy-Authorization", value));
         var received =
                 await(client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofInputStream()), movedNanos, target);
-        var stream = new ResponseStream(received.body(), timeout);
-        var response = new Response(received.statusCode(), withBoundedPause(received.headers()), stream);
-        String flaw = method.equals("GET") ? downloadFlaw(received.request(), response) : null;
-        if (flaw == null) return response;
-        stream.close();
-        throw new IOException(proxies.route(target) + " " + flaw);
+        int status = received.statusCode();
+        var shown = HttpHeaders.of(received.headers().map(), (name, unused) -> !isOrder(name, status));
+        var response = new Response(status, shown, watched(received.body(), target));
+        if (method.equals("GET") && (status == 200 || status == 206)) return checked(received.request(), response);
+        Response whole = response.buffered();
+        if (HttpError.TRANSIENT_STATUSES.contains(status)) Pause.REAL.waitNanos(askedPauseNanos(received.headers()));
+        return whole;
     }
 
-    /** The providers' clients would wait for as long as any header of this kind asks. */
-    private static HttpHeaders withBoundedPause(HttpHeaders received) {
-        Map<String, List<String>> headers = new HashMap<>(received.map());
-        headers.keySet().removeIf(name -> name.toLowerCase(Locale.ROOT).contains("retry-after"));
-        received.firstValue("Retry-After")
-                .filter(seconds -> seconds.matches("\\d{1,18}"))
-                .map(seconds -> Math.min(Long.parseLong(seconds), Retries.PAUSE_MAX.toSeconds()))
-                .ifPresent(seconds -> headers.put("Retry-After", List.of(seconds.toString())));
-        return HttpHeaders.of(headers, (name, value) -> true);
+    /** The providers' clients must not see these: they would follow any redirect, and wait for any time. */
+    private static boolean isOrder(String header, int status) {
+        return header.toLowerCase(Locale.ROOT).contains("retry-after")
+                || (status >= 300 && header.equalsIgnoreCase("Location"));
     }
 
-    private static @Nullable String downloadFlaw(HttpRequest request, Response response) {
-        if (response.status() != 200 && response.status() != 206) return null;
-        if (response.status() == 200 && request.headers().firstValue("Range").isPresent()) {
-            return "ignores the range of a request";
-        }
-        boolean framed = !response.header("Content-Length").isEmpty()
-                || !response.header("Transfer-Encoding").isEmpty();
-        return framed ? null : "responds without a length, so a cut would look like the end";
+    static long askedPauseNanos(HttpHeaders headers) {
+        String seconds = headers.firstValue("Retry-After").orElse("");
+        if (!seconds.matches("\\d{1,18}")) return 0;
+        return Math.min(TimeUnit.SECONDS.toNanos(Long.parseLong(seconds)), Retries.PAUSE_MAX.toNanos());
+    }
+
+    private Response checked(HttpRequest request, Response download) throws IOException {
+        boolean misplaced = download.status() == 200
+                && request.headers().firstValue("Range").isPresent();
+        boolean framed = !download.header("Content-Length").isEmpty()
+                || !download.header("Transfer-Encoding").isEmpty();
+        if (framed && !misplaced) return download;
+        download.body().close();
+        String flaw = misplaced
+                ? "ignores the range of a request"
+                : "responds without a length, so a cut would look like the end";
+        throw new IOException(proxies.route(request.uri()) + " " + flaw);
     }
 
     private static BodyPublisher publisher(Body body, AtomicLong movedNanos) {
@@ -119,6 +125,32 @@ public final class Transport implements Closeable {
             }
         };
         return BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(watched), body.length());
+    }
+
+    /** The JDK sets no limit to a read, so when it has no byte ready, another thread waits for the next. */
+    private InputStream watched(InputStream in, URI target) {
+        return new BulkInput() {
+            @Override
+            protected int readSome(byte[] into, int offset, int length) throws IOException {
+                if (in.available() == 0) {
+                    var next = new FutureTask<Integer>(in::read);
+                    Thread.startVirtualThread(next);
+                    int first = await(next, new AtomicLong(System.nanoTime()), target);
+                    if (first >= 0) into[offset] = (byte) first;
+                    return first < 0 ? -1 : 1;
+                }
+                try {
+                    return in.read(into, offset, length);
+                } catch (IOException e) {
+                    throw new BrokenTransfer(proxies.route(target) + ": " + reason(e));
+                }
+            }
+
+            @Override
+            public void close() throws IOException {
+                in.close();
+            }
+        };
     }
 
     private <T> T await(Future<T> pending, AtomicLong movedNanos, URI target) throws IOException {

@@ -1,28 +1,27 @@
 package io.binnacle.cloud.s3;
 
+import io.binnacle.base.Bytes;
 import io.binnacle.cloud.bucket.BucketAccess;
 import io.binnacle.cloud.bucket.Credentials;
-import io.binnacle.cloud.bucket.Environment;
+import io.binnacle.cloud.http.Body;
 import io.binnacle.cloud.http.HttpError;
 import io.binnacle.cloud.http.Retries;
 import io.binnacle.cloud.http.Urls;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.InstanceProfileCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
-import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.SdkSystemSetting;
@@ -30,40 +29,37 @@ import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.client.builder.SdkSyncClientBuilder;
 import software.amazon.awssdk.core.exception.SdkException;
-import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
-import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.endpoints.S3EndpointProvider;
-import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.sts.StsClient;
-import software.amazon.awssdk.services.sts.StsClientBuilder;
 import software.amazon.awssdk.services.sts.auth.StsAssumeRoleCredentialsProvider;
 import software.amazon.awssdk.services.sts.auth.StsAssumeRoleWithWebIdentityCredentialsProvider;
 import software.amazon.awssdk.services.sts.model.AssumeRoleWithWebIdentityRequest;
-import software.amazon.awssdk.services.sts.model.IdpCommunicationErrorException;
 
 /** Builds the SDK's clients. Login, region and defaults are all named, or the SDK would ask the machine for them. */
 final class AwsClients {
+    private static final String CUSTOMER = "x-amz-server-side-encryption-customer-";
     private static final ProfileFile NO_PROFILES = ProfileFile.aggregator().build();
+
+    static {
+        // The mode "auto" asks the machine. Only this property overrules it for the clients of single sign-on too.
+        System.setProperty(SdkSystemSetting.AWS_DEFAULTS_MODE.property(), "standard");
+    }
 
     private final BucketAccess access;
     private final Credentials credentials;
-    private final Environment environment;
 
     AwsClients(BucketAccess access) {
-        // The mode "auto" asks the machine. Only this property overrules it for the clients of single sign-on too.
-        System.setProperty(SdkSystemSetting.AWS_DEFAULTS_MODE.property(), "standard");
         this.access = access;
         this.credentials = access.credentials();
-        this.environment = access.settings().environment();
     }
 
-    static @Nullable IOException translate(Exception thrown) {
+    static @Nullable IOException translate(Throwable thrown) {
         if (thrown instanceof AwsServiceException refused) {
-            AwsErrorDetails details = refused.awsErrorDetails();
+            var details = refused.awsErrorDetails();
             return new HttpError(refused.statusCode(), details.errorCode(), details.errorMessage());
         }
         return thrown instanceof SdkException failed ? new IOException(failed.rawMessage(), failed) : null;
@@ -71,14 +67,19 @@ final class AwsClients {
 
     /** Older stores reject the SDK's newer checksums and its chunked bodies. Uploads carry an MD5 instead. */
     S3Client s3() throws IOException {
-        S3ClientBuilder builder = configured(S3Client.builder())
-                .credentialsProvider(new Login(login("")))
+        // A profile's program runs once; the other logins repeat a request that stalls.
+        Duration limit = access.settings().timeout();
+        if (credentials.values().keySet().stream().noneMatch(name -> name.endsWith(AwsSettings.PROFILE_TEXT))) {
+            limit = limit.plus(Retries.PAUSE_MAX).multipliedBy(Retries.ATTEMPTS);
+        }
+        var builder = configured(S3Client.builder())
+                .credentialsProvider(new AwsLogin(login(""), limit))
                 .forcePathStyle(credentials.isOn("s3ForcePathStyle"))
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false));
         String own = credentials.get("endpoint", "");
-        if (!own.isEmpty() || !access.settings().endpoint().isEmpty()) {
+        if (!access.settings().endpointOr(own).isEmpty()) {
             String scheme = credentials.isOn("disableSSL") ? "http://" : "https://";
             builder.endpointOverride(URI.create(access.endpoint(own.contains("://") ? own : scheme + own)));
         } else {
@@ -89,16 +90,32 @@ final class AwsClients {
         return builder.build();
     }
 
+    /** The headers with the operator's key for encryption by the store (SSE-C), if the credentials have one. */
+    AwsRequestOverrideConfiguration customerKey() throws IOException {
+        var headers = AwsRequestOverrideConfiguration.builder();
+        if (!credentials.has("sseCustomerKey") && !credentials.has("sseCustomerAlgorithm")) return headers.build();
+        if (!credentials.get("sseCustomerAlgorithm", "AES256").equals("AES256")) {
+            throw credentials.invalid("sseCustomerAlgorithm must be AES256");
+        }
+        String text = credentials.get("sseCustomerKey");
+        Bytes key = text.matches("[A-Za-z0-9+/]{43}=")
+                ? Bytes.of(Base64.getDecoder().decode(text))
+                : Bytes.utf8(text);
+        if (key.length() != 32) throw credentials.invalid("sseCustomerKey must be 32 bytes, raw or in base64");
+        return headers.putHeader(CUSTOMER + "algorithm", "AES256")
+                .putHeader(CUSTOMER + "key", Base64.getEncoder().encodeToString(key.toByteArray()))
+                .putHeader(CUSTOMER + "key-MD5", Body.md5Text(key))
+                .build();
+    }
+
     private <B extends AwsClientBuilder<B, ?> & SdkSyncClientBuilder<B, ?>> B configured(B builder) throws IOException {
         var pauses = BackoffStrategy.exponentialDelayHalfJitter(access.firstPause(), Retries.PAUSE_MAX);
         var retries = AwsRetryStrategy.standardRetryStrategy().toBuilder()
                 .maxAttempts(Retries.ATTEMPTS)
                 .backoffStrategy(pauses)
                 .throttlingBackoffStrategy(pauses)
-                .retryOnException(IdpCommunicationErrorException.class)
-                .retryOnException(thrown -> thrown instanceof S3Exception refused
-                        && "ConditionalRequestConflict"
-                                .equals(refused.awsErrorDetails().errorCode()))
+                .retryOnException(thrown -> translate(thrown) instanceof HttpError refusal
+                        && (refusal.is("IDPCommunicationError") || refusal.is("ConditionalRequestConflict")))
                 .build();
         return builder.region(Region.of(credentials.word("region")))
                 .httpClient(new AwsTransport(access.transport()))
@@ -154,11 +171,14 @@ final class AwsClients {
                 .type(ProfileFile.Type.CONFIGURATION)
                 .content(credentials.get(at + AwsSettings.PROFILE_TEXT))
                 .build();
-        var profile = ProfileCredentialsProvider.builder().profileFile(file).profileName("default");
-        return new TimedLogin(profile.build(), access.settings().timeout());
+        return ProfileCredentialsProvider.builder()
+                .profileFile(file)
+                .profileName("default")
+                .build();
     }
 
     private AwsCredentialsProvider machine() throws IOException {
+        var environment = access.settings().environment();
         if (environment.variables().keySet().stream().anyMatch(name -> name.startsWith("AWS_CONTAINER_CREDENTIALS_"))) {
             return ContainerCredentialsProvider.builder().build();
         }
@@ -170,30 +190,10 @@ final class AwsClients {
     }
 
     private StsClient sts(AwsCredentialsProvider login) throws IOException {
-        StsClientBuilder builder = configured(StsClient.builder()).credentialsProvider(login);
+        var builder = configured(StsClient.builder()).credentialsProvider(login);
         if (credentials.has("stsEndpoint")) {
             builder.endpointOverride(URI.create(Urls.endpoint("the endpoint of STS", credentials.get("stsEndpoint"))));
         }
         return builder.build();
-    }
-
-    /** Keeps a provider's failures apart from those of the store. */
-    private record Login(AwsCredentialsProvider provider) implements AwsCredentialsProvider {
-        @Override
-        public AwsCredentials resolveCredentials() {
-            try {
-                return provider.resolveCredentials();
-            } catch (RuntimeException e) {
-                // A deeper cause may quote what a program has printed.
-                Exception told = e.getCause() instanceof IllegalStateException cause ? cause : e;
-                throw new UncheckedIOException(HttpError.ofLogin(String.valueOf(
-                        Objects.requireNonNullElse(translate(told), told).getMessage())));
-            }
-        }
-
-        @Override
-        public CompletableFuture<Void> invalidate(AwsCredentialsIdentity rejected) {
-            return provider.invalidate(rejected);
-        }
     }
 }

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -59,8 +58,8 @@ final class AwsFile {
     }
 
     /** The settings under a heading. One that is indented below {@code s3 =} is named {@code s3.NAME}. */
-    Optional<Map<String, String>> section(String heading) {
-        return Optional.ofNullable(sections.get(heading)).map(Map::copyOf);
+    Map<String, String> section(String heading) {
+        return Map.copyOf(sections.getOrDefault(heading, Map.of()));
     }
 
     /** Throws if a line was skipped, which may explain why something is missing. */

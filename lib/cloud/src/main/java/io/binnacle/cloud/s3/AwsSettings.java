@@ -8,8 +8,6 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -45,9 +43,7 @@ public final class AwsSettings {
     public AwsSettings(CloudSettings settings) {
         this.settings = settings;
         this.environment = settings.environment();
-        this.ignoresEndpoints = environment
-                .sharedVariable("AWS_IGNORE_CONFIGURED_ENDPOINT_URLS")
-                .equalsIgnoreCase("true");
+        this.ignoresEndpoints = Boolean.parseBoolean(environment.sharedVariable("AWS_IGNORE_CONFIGURED_ENDPOINT_URLS"));
     }
 
     /** Fills in missing values. The default profile is read only if the login or the region is still missing. */
@@ -69,7 +65,7 @@ public final class AwsSettings {
         if (named || (environment.role().isEmpty() && !(hasLogin && found.has("region")))) {
             found = found.withDefaults(profile(hasLogin));
         }
-        String endpoint = settings.endpoint().isEmpty() ? found.get("endpoint", "") : settings.endpoint();
+        String endpoint = settings.endpointOr(found.get("endpoint", ""));
         return PLAIN_SERVER.matcher(endpoint).matches() ? found.withDefault("s3ForcePathStyle", "true") : found;
     }
 
@@ -99,9 +95,8 @@ public final class AwsSettings {
         values.put("caBundle", properties.getOrDefault("ca_bundle", ""));
         String style = properties.getOrDefault("s3.addressing_style", "auto");
         if (!style.equals("auto")) values.put("s3ForcePathStyle", Boolean.toString(style.equals("path")));
-        if (!ignoresEndpoints && !"true".equalsIgnoreCase(properties.get("ignore_configured_endpoint_urls"))) {
-            Map<String, String> services = config.section("services " + properties.getOrDefault("services", ""))
-                    .orElse(Map.of());
+        if (!ignoresEndpoints && !Boolean.parseBoolean(properties.get("ignore_configured_endpoint_urls"))) {
+            Map<String, String> services = config.section("services " + properties.getOrDefault("services", ""));
             String common = properties.getOrDefault("endpoint_url", "");
             values.put("endpoint", services.getOrDefault("s3.endpoint_url", common));
             values.put("stsEndpoint", services.getOrDefault("sts.endpoint_url", common));
@@ -110,10 +105,10 @@ public final class AwsSettings {
     }
 
     private static Map<String, String> properties(AwsFile config, AwsFile keys, String name) {
-        Optional<Map<String, String>> configured = config.section("profile " + name);
-        if (configured.isEmpty() && name.equals("default")) configured = config.section(name);
-        Map<String, String> properties = new HashMap<>(configured.orElse(Map.of()));
-        keys.section(name).ifPresent(properties::putAll);
+        boolean bare =
+                name.equals("default") && config.section("profile default").isEmpty();
+        Map<String, String> properties = new HashMap<>(config.section(bare ? name : "profile " + name));
+        properties.putAll(keys.section(name));
         return properties;
     }
 
@@ -139,20 +134,18 @@ public final class AwsSettings {
         KEYS.forEach((value, property) -> values.put(at + value, properties.getOrDefault(property, "")));
         String own = text(properties);
         String session = properties.getOrDefault("sso_session", "");
-        String shared =
-                config.section("sso-session " + session).map(AwsSettings::text).orElse("");
+        String shared = text(config.section("sso-session " + session));
         if (own.isEmpty()) return;
         values.put(at + PROFILE_TEXT, "[default]\n" + own + "[sso-session " + session + "]\n" + shared);
     }
 
     /** The settings of single sign-on or of a program, in the form that the SDK reads. */
     private static String text(Map<String, String> properties) {
-        return new TreeMap<>(properties)
-                .entrySet().stream()
-                        .filter(each -> each.getKey().startsWith("sso_")
-                                || each.getKey().equals("credential_process"))
-                        .map(each -> each.getKey() + " = " + each.getValue() + "\n")
-                        .collect(Collectors.joining());
+        return properties.keySet().stream()
+                .filter(name -> name.startsWith("sso_") || name.equals("credential_process"))
+                .sorted()
+                .map(name -> name + " = " + properties.get(name) + "\n")
+                .collect(Collectors.joining());
     }
 
     private AwsFile file(String variable, String usual) throws IOException {

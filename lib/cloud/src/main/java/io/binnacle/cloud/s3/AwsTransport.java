@@ -6,8 +6,8 @@ import io.binnacle.cloud.http.Response;
 import io.binnacle.cloud.http.Transport;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import software.amazon.awssdk.core.exception.NonRetryableException;
 import software.amazon.awssdk.http.AbortableInputStream;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
@@ -18,12 +18,7 @@ import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.SdkHttpResponse;
 
 /** Sends the SDK's requests through our transport. Thread-safe. */
-final class AwsTransport implements SdkHttpClient {
-    private final Transport transport;
-
-    AwsTransport(Transport transport) {
-        this.transport = transport;
-    }
+record AwsTransport(Transport transport) implements SdkHttpClient {
 
     @Override
     public ExecutableHttpRequest prepareRequest(HttpExecuteRequest prepared) {
@@ -48,13 +43,11 @@ final class AwsTransport implements SdkHttpClient {
 
     private HttpExecuteResponse send(HttpExecuteRequest prepared) throws IOException {
         SdkHttpRequest request = prepared.httpRequest();
-        Map<String, String> headers = new HashMap<>();
+        Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         request.forEachHeader((name, values) -> headers.put(name, String.join(",", values)));
-        long length =
-                Long.parseLong(request.firstMatchingHeader("Content-Length").orElse("0"));
-        Body body = prepared.contentStreamProvider()
-                .map(content -> new Body(length, content::newStream))
-                .orElse(Body.NONE);
+        long length = Long.parseLong(headers.getOrDefault("Content-Length", "0"));
+        var content = prepared.contentStreamProvider();
+        Body body = content.isEmpty() ? Body.NONE : new Body(length, content.get()::newStream);
         Response response =
                 transport.send(request.method().name(), request.getUri().toString(), headers, body);
         return HttpExecuteResponse.builder()

@@ -9,6 +9,7 @@ import io.binnacle.cloud.bucket.Pages;
 import io.binnacle.cloud.http.Body;
 import io.binnacle.cloud.http.HttpError;
 import io.binnacle.cloud.http.Retries;
+import io.binnacle.cloud.s3.Versions.Mode;
 import io.binnacle.objects.ObjectNames;
 import io.binnacle.objects.StoredObject;
 import java.io.IOException;
@@ -23,36 +24,21 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
-import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.ObjectLockLegalHoldStatus;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** A bucket of S3, or of a store that speaks its protocol. Thread-safe. */
 public final class S3Bucket implements Bucket, Claims.Store {
-
-    /** The header that asks a store to create an object only if it is absent. */
-    public enum Condition {
-        /** Amazon's, which most others have adopted. */
-        IF_NONE_MATCH("If-None-Match", "*"),
-        /** Alibaba's. */
-        FORBID_OVERWRITE("x-oss-forbid-overwrite", "true");
-
-        private final String header;
-        private final String value;
-
-        Condition(String header, String value) {
-            this.header = header;
-            this.value = value;
-        }
-    }
-
     private final String bucket;
     private final S3Client client;
     private final Retries retries;
     private final Versions versions;
-    private final CustomerKey customerKey;
-    private final Condition condition;
+    /** The headers of every request that reads or writes an object's content. */
+    private final AwsRequestOverrideConfiguration customerKey;
+
+    private final AwsRequestOverrideConfiguration condition;
     private final InstantSource clock;
     private final Claims claims;
     private final String probeKey;
@@ -65,16 +51,16 @@ public final class S3Bucket implements Bucket, Claims.Store {
         REJECTS
     }
 
-    /** Checks the credentials' form. Sends no request. */
-    public S3Bucket(BucketAccess access, Condition condition) throws IOException {
+    /** Takes the header that asks the store to create an object only if it is absent. Sends no request. */
+    public S3Bucket(BucketAccess access, String header, String value) throws IOException {
         var clients = new AwsClients(access);
         this.bucket = access.settings().container();
-        this.customerKey = new CustomerKey(access.credentials());
+        this.customerKey = clients.customerKey();
         this.retries = Retries.leftToClient(AwsClients::translate);
         this.client = retries.once(clients::s3);
         this.versions = new Versions(client, retries, access.settings());
         this.clock = access.clock();
-        this.condition = condition;
+        this.condition = customerKey.toBuilder().putHeader(header, value).build();
         this.claims = new Claims(this, access.settings());
         this.probeKey = access.settings().keyPrefix() + ObjectNames.UPLOADS + "/condition";
     }
@@ -93,17 +79,14 @@ public final class S3Bucket implements Bucket, Claims.Store {
     private interface Creation extends Function<AwsRequestOverrideConfiguration, String> {}
 
     private Creation putting(String key, Bytes content) {
-        String md5 = Body.md5Text(content);
+        var request = PutObjectRequest.builder().bucket(bucket).key(key).contentMD5(Body.md5Text(content));
         return headers -> client.putObject(
-                        request ->
-                                request.bucket(bucket).key(key).contentMD5(md5).overrideConfiguration(headers),
-                        body(content))
+                        request.overrideConfiguration(headers).build(), body(content))
                 .versionId();
     }
 
     private static RequestBody body(Bytes bytes) {
-        return RequestBody.fromContentProvider(
-                Body.of(bytes).source()::get, bytes.length(), "application/octet-stream");
+        return RequestBody.fromContentProvider(() -> Body.stream(bytes), bytes.length(), "application/octet-stream");
     }
 
     /**
@@ -111,7 +94,7 @@ public final class S3Bucket implements Bucket, Claims.Store {
      * tells only of objects that are sent whole: Ceph obeys the condition for those, and not for one in parts.
      */
     private boolean createIfAbsent(String key, boolean whole, Creation creation) throws IOException {
-        if (versions.areEnabled() || (whole && support() == Support.OBEYS)) return create(key, creation);
+        if (versions.mode() == Mode.VERSIONED || (whole && support() == Support.OBEYS)) return create(key, creation);
         return claims.create(key, () -> create(key, creation));
     }
 
@@ -149,10 +132,7 @@ public final class S3Bucket implements Bucket, Claims.Store {
     }
 
     private @Nullable String send(Creation creation, boolean conditional) throws IOException {
-        var headers = AwsRequestOverrideConfiguration.builder();
-        customerKey.addTo(headers);
-        if (conditional) headers.putHeader(condition.header, condition.value);
-        String version = retries.run(() -> creation.apply(headers.build()));
+        String version = retries.run(() -> creation.apply(conditional ? condition : customerKey));
         versions.created(version);
         return version;
     }
@@ -176,32 +156,31 @@ public final class S3Bucket implements Bucket, Claims.Store {
     }
 
     private boolean exists(String key) throws IOException {
-        if (versions.areEnabled()) return versions.oldest(key).isPresent();
-        boolean hidden = versions.areHidden();
+        if (versions.mode() == Mode.VERSIONED) return versions.oldest(key).isPresent();
         try {
-            return retries.run(() -> isFound(key, hidden));
+            return retries.run(() -> isFound(key));
         } catch (HttpError e) {
             if (e.is(403)) return isListed(key);
             throw e;
         }
     }
 
-    private boolean isFound(String key, boolean versionsHidden) throws IOException {
+    private boolean isFound(String key) throws IOException {
         try {
             head(key, null);
             return true;
         } catch (S3Exception e) {
             if (e.statusCode() != 404) throw e;
             Optional<String> marker = e.awsErrorDetails().sdkHttpResponse().firstMatchingHeader("x-amz-delete-marker");
-            if (!versionsHidden || !marker.orElse("").equals("true")) return false;
+            if (versions.mode() != Mode.HIDDEN || !marker.orElse("").equals("true")) return false;
         }
         throw new IOException("a deleted version of it remains, which a restore would read in its place: allow"
                 + " s3:GetBucketVersioning and s3:ListBucketVersions, or use a new prefix");
     }
 
     private HeadObjectResponse head(String key, @Nullable String version) {
-        return client.headObject(request ->
-                request.bucket(bucket).key(key).versionId(version).overrideConfiguration(customerKey::addTo));
+        return client.headObject(
+                request -> request.bucket(bucket).key(key).versionId(version).overrideConfiguration(customerKey));
     }
 
     /** Under a policy that is limited to a prefix, some stores deny a request for an absent key. A listing tells. */
@@ -211,84 +190,67 @@ public final class S3Bucket implements Bucket, Claims.Store {
 
     @Override
     public Upload begin(String key) throws IOException {
-        var started = retries.run(() -> client.createMultipartUpload(
-                request -> request.bucket(bucket).key(key).overrideConfiguration(customerKey::addTo)));
-        return new Multipart(key, started.uploadId());
-    }
+        String id = retries.run(() -> client.createMultipartUpload(
+                        request -> request.bucket(bucket).key(key).overrideConfiguration(customerKey)))
+                .uploadId();
+        List<CompletedPart> parts = new ArrayList<>();
+        return new Upload() {
+            @Override
+            public void add(Bytes part) throws IOException {
+                int number = parts.size() + 1;
+                var stored = retries.run(() -> client.uploadPart(
+                        request -> request.bucket(bucket)
+                                .key(key)
+                                .uploadId(id)
+                                .partNumber(number)
+                                .contentMD5(Body.md5Text(part))
+                                .overrideConfiguration(customerKey),
+                        body(part)));
+                parts.add(CompletedPart.builder()
+                        .partNumber(number)
+                        .eTag(stored.eTag())
+                        .build());
+            }
 
-    private final class Multipart implements Upload {
-        private final String key;
-        private final String id;
-        private final List<CompletedPart> parts = new ArrayList<>();
+            @Override
+            public boolean complete(Bytes last) throws IOException {
+                add(last);
+                Creation completion = headers -> client.completeMultipartUpload(request -> request.bucket(bucket)
+                                .key(key)
+                                .uploadId(id)
+                                .multipartUpload(upload -> upload.parts(parts))
+                                .overrideConfiguration(headers))
+                        .versionId();
+                return createIfAbsent(key, false, completion);
+            }
 
-        Multipart(String key, String id) {
-            this.key = key;
-            this.id = id;
-        }
-
-        @Override
-        public void add(Bytes part) throws IOException {
-            int number = parts.size() + 1;
-            String md5 = Body.md5Text(part);
-            var stored = retries.run(() -> client.uploadPart(
-                    request -> request.bucket(bucket)
-                            .key(key)
-                            .uploadId(id)
-                            .partNumber(number)
-                            .contentMD5(md5)
-                            .overrideConfiguration(customerKey::addTo),
-                    body(part)));
-            parts.add(CompletedPart.builder()
-                    .partNumber(number)
-                    .eTag(stored.eTag())
-                    .build());
-        }
-
-        @Override
-        public boolean complete(Bytes last) throws IOException {
-            add(last);
-            return createIfAbsent(
-                    key,
-                    false,
-                    headers -> client.completeMultipartUpload(request -> request.bucket(bucket)
-                                    .key(key)
-                                    .uploadId(id)
-                                    .multipartUpload(upload -> upload.parts(parts))
-                                    .overrideConfiguration(headers))
-                            .versionId());
-        }
-
-        @Override
-        public void abort() throws IOException {
-            retries.unless(
-                    refusal -> refusal.is(404),
-                    () -> client.abortMultipartUpload(
-                            request -> request.bucket(bucket).key(key).uploadId(id)));
-        }
+            @Override
+            public void abort() throws IOException {
+                retries.unless(
+                        404,
+                        () -> client.abortMultipartUpload(
+                                request -> request.bucket(bucket).key(key).uploadId(id)));
+            }
+        };
     }
 
     @Override
     public Optional<Download> get(String key, @Nullable String range) throws IOException {
-        String version = versions.areEnabled() ? versions.oldest(key).orElse(null) : null;
+        String version =
+                versions.mode() == Mode.VERSIONED ? versions.oldest(key).orElse(null) : null;
         try {
-            return download(key, version, range);
+            return retries.unless(S3Bucket::isMissing, () -> download(key, version, range));
         } catch (HttpError e) {
             if (e.is("AccessDenied") && !isListed(key)) return Optional.empty();
             throw e;
         }
     }
 
-    private Optional<Download> download(String key, @Nullable String version, @Nullable String range)
-            throws IOException {
-        return retries.unless(S3Bucket::isMissing, () -> {
-            var in = client.getObject(request -> request.bucket(bucket)
-                    .key(key)
-                    .versionId(version)
-                    .range(range)
-                    .overrideConfiguration(customerKey::addTo));
-            versions.seen(in.response().versionId());
-            return new Download(in, String.valueOf(in.response().eTag()));
-        });
+    private Download download(String key, @Nullable String version, @Nullable String range) {
+        var in = client.getObject(request ->
+                request.bucket(bucket).key(key).versionId(version).range(range).overrideConfiguration(customerKey));
+        versions.seen(in.response().versionId());
+        return new Download(in, in.response().eTag());
     }
 
     private static boolean isMissing(HttpError refusal) {
@@ -297,10 +259,9 @@ public final class S3Bucket implements Bucket, Claims.Store {
 
     @Override
     public List<StoredObject> list(String prefix, @Nullable String after) throws IOException {
-        if (versions.areEnabled()) return versions.list(prefix, after);
-        List<StoredObject> found = new ArrayList<>();
-        Pages.<String>readAll(token -> {
-            ListObjectsV2Response page = retries.run(() -> client.listObjectsV2(request ->
+        if (versions.mode() == Mode.VERSIONED) return versions.list(prefix, after);
+        return Pages.<String, StoredObject>readAll((token, found) -> {
+            var page = retries.run(() -> client.listObjectsV2(request ->
                     request.bucket(bucket).prefix(prefix).startAfter(after).continuationToken(token)));
             if (page.isTruncated() == null) throw notAListing();
             for (S3Object object : page.contents()) {
@@ -313,12 +274,11 @@ public final class S3Bucket implements Bucket, Claims.Store {
             }
             return next;
         });
-        return found;
     }
 
     @Override
     public boolean delete(String key) throws IOException {
-        if (!versions.areKept()) return deleteVersion(key, null);
+        if (versions.mode() == Mode.PLAIN || versions.mode() == Mode.HIDDEN) return deleteVersion(key, null);
         for (String version : versions.toDelete(key)) {
             if (!deleteVersion(key, version)) return false;
         }
@@ -327,7 +287,7 @@ public final class S3Bucket implements Bucket, Claims.Store {
 
     private boolean deleteVersion(String key, @Nullable String version) throws IOException {
         try {
-            requestDeletion(key, version);
+            retries.unless(S3Bucket::isMissing, deletion(key, version));
             return true;
         } catch (HttpError e) {
             if (isRetained(e)) return false;
@@ -336,17 +296,15 @@ public final class S3Bucket implements Bucket, Claims.Store {
         }
     }
 
-    private void requestDeletion(String key, @Nullable String version) throws IOException {
-        retries.unless(
-                S3Bucket::isMissing,
-                () -> client.deleteObject(
-                        request -> request.bucket(bucket).key(key).versionId(version)));
+    private Retries.Call<?> deletion(String key, @Nullable String version) {
+        return () ->
+                client.deleteObject(request -> request.bucket(bucket).key(key).versionId(version));
     }
 
     /** Tells a lock from a missing right by deleting a version that does not exist, which nothing can lock. */
     private boolean mayDeleteVersions(String key) throws IOException {
         if (versions.toDelete(key).contains(Versions.UNNUMBERED)) return false;
-        requestDeletion(key, Versions.UNNUMBERED);
+        retries.unless(S3Bucket::isMissing, deletion(key, Versions.UNNUMBERED));
         return true;
     }
 

@@ -8,18 +8,18 @@ import io.binnacle.cloud.http.Retries;
 import io.binnacle.objects.StoredObject;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
-import software.amazon.awssdk.services.s3.model.DeleteMarkerEntry;
 import software.amazon.awssdk.services.s3.model.ListObjectVersionsRequest;
-import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
 import software.amazon.awssdk.services.s3.model.ObjectVersion;
 
 /**
@@ -30,15 +30,12 @@ final class Versions {
     /** The id of a version that was written while versioning was off. */
     static final String UNNUMBERED = "null";
 
-    /** What is stored under one key. */
-    private static final class History {
-        private final List<String> versionsNewestFirst = new ArrayList<>(1);
-        private final List<String> markers = new ArrayList<>();
-        private @Nullable StoredObject oldest;
-    }
+    /** A version of an object, or a delete marker, which has no object. */
+    private record Version(String key, String id, @Nullable StoredObject object) {}
 
     /** What is known about the bucket. */
-    private enum Mode {
+    enum Mode {
+        /** Each write adds a version. */
         VERSIONED,
         /** Read like a plain bucket, but a plain deletion would leave old versions and a marker. */
         SUSPENDED,
@@ -61,22 +58,6 @@ final class Versions {
         this.bucket = settings.container();
     }
 
-    /** Whether each write adds a version. */
-    boolean areEnabled() throws IOException {
-        return mode() == Mode.VERSIONED;
-    }
-
-    /** Whether there may be versions, and these credentials can see them. */
-    boolean areKept() throws IOException {
-        Mode known = mode();
-        return known == Mode.VERSIONED || known == Mode.SUSPENDED;
-    }
-
-    /** Whether the bucket may have versions that these credentials cannot see. */
-    boolean areHidden() throws IOException {
-        return mode() == Mode.HIDDEN;
-    }
-
     /** Takes the version id of a new object, which may show that versioning has been suspended or resumed. */
     void created(@Nullable String version) {
         seen(version);
@@ -91,7 +72,7 @@ final class Versions {
     /** Whether a new version lies on top of another writer's. Ceph ignores conditions where it keeps versions. */
     boolean isCovering(String key, @Nullable String version) throws IOException {
         return isReal(version)
-                && areEnabled()
+                && mode() == Mode.VERSIONED
                 && oldest(key).filter(id -> !id.equals(version)).isPresent();
     }
 
@@ -105,7 +86,7 @@ final class Versions {
         return version != null && !version.isEmpty() && !version.equals(UNNUMBERED);
     }
 
-    private Mode mode() throws IOException {
+    Mode mode() throws IOException {
         Mode known = mode;
         if (known == null) {
             known = ask();
@@ -129,7 +110,7 @@ final class Versions {
 
     /** Without the right to ask, the objects show whether they have versions. */
     private Mode infer() throws IOException {
-        Optional<ListObjectVersionsResponse> page = retries.unless(
+        var page = retries.unless(
                 refusal -> refusal.is(403) || refusal.is(405) || S3Bucket.isUnsupported(refusal),
                 () -> client.listObjectVersions(
                         request -> request.bucket(bucket).prefix(settings.keyPrefix())));
@@ -146,67 +127,60 @@ final class Versions {
 
     /** Tags cost a request each, so they are read only where there is a delete marker too. */
     List<StoredObject> list(String prefix, @Nullable String after) throws IOException {
+        Set<String> marked = new HashSet<>();
+        Map<String, Version> oldest = new HashMap<>();
+        for (Version version : newestFirst(prefix, after)) {
+            if (version.object == null) marked.add(version.key);
+            else oldest.put(version.key, version);
+        }
         List<StoredObject> found = new ArrayList<>();
-        for (History history : histories(prefix, after).values()) {
-            StoredObject object = history.oldest;
-            if (object == null) continue;
-            if (history.markers.isEmpty() || !isExcluded(object.name(), history.versionsNewestFirst.getLast())) {
-                found.add(object);
-            }
+        for (Version version : oldest.values()) {
+            if (!marked.contains(version.key) || !isExcluded(version.key, version.id)) found.add(version.object);
         }
         return found;
     }
 
     private boolean isExcluded(String key, String version) throws IOException {
-        return retries
-                .run(() -> client.getObjectTagging(
-                        request -> request.bucket(bucket).key(key).versionId(version)))
-                .tagSet()
-                .stream()
-                .anyMatch(tag -> Bucket.isExcluded(Map.of(tag.key(), tag.value())));
+        var tags = retries.run(() -> client.getObjectTagging(
+                request -> request.bucket(bucket).key(key).versionId(version)));
+        return tags.tagSet().stream().anyMatch(tag -> Bucket.isExcluded(Map.of(tag.key(), tag.value())));
     }
 
     Optional<String> oldest(String key) throws IOException {
-        return history(key).versionsNewestFirst.reversed().stream().findFirst();
+        return newestFirst(key, null).reversed().stream()
+                .filter(version -> version.key.equals(key) && version.object != null)
+                .map(Version::id)
+                .findFirst();
     }
 
     /** All versions and markers, in an order of deletion that can stop anywhere without uncovering other content. */
     List<String> toDelete(String key) throws IOException {
-        History history = history(key);
-        return Stream.concat(history.versionsNewestFirst.stream(), history.markers.stream())
+        return newestFirst(key, null).stream()
+                .filter(version -> version.key.equals(key))
+                .sorted(Comparator.comparing(version -> version.object == null))
+                .map(Version::id)
                 .toList();
     }
 
-    private History history(String key) throws IOException {
-        return histories(key, null).getOrDefault(key, new History());
-    }
-
-    private Map<String, History> histories(String prefix, @Nullable String after) throws IOException {
-        Map<String, History> found = new HashMap<>();
+    private List<Version> newestFirst(String prefix, @Nullable String after) throws IOException {
         var first = ListObjectVersionsRequest.builder()
                 .bucket(bucket)
                 .prefix(prefix)
                 .keyMarker(after)
                 .build();
-        Pages.<ListObjectVersionsRequest>readAll(next -> {
-            ListObjectVersionsResponse page = retries.run(() -> client.listObjectVersions(next == null ? first : next));
+        return Pages.<ListObjectVersionsRequest, Version>readAll((next, found) -> {
+            var page = retries.run(() -> client.listObjectVersions(next == null ? first : next));
             if (page.isTruncated() == null) throw S3Bucket.notAListing();
             for (ObjectVersion version : page.versions()) {
-                History history = found.computeIfAbsent(version.key(), unused -> new History());
-                history.versionsNewestFirst.add(version.versionId());
-                history.oldest = new StoredObject(version.key(), version.size(), version.lastModified());
+                var object = new StoredObject(version.key(), version.size(), version.lastModified());
+                found.add(new Version(version.key(), version.versionId(), object));
             }
-            for (DeleteMarkerEntry marker : page.deleteMarkers()) {
-                found.computeIfAbsent(marker.key(), unused -> new History())
-                        .markers
-                        .add(marker.versionId());
-            }
+            page.deleteMarkers().forEach(marker -> found.add(new Version(marker.key(), marker.versionId(), null)));
             if (!page.isTruncated()) return null;
             return first.toBuilder()
                     .keyMarker(page.nextKeyMarker())
                     .versionIdMarker(page.nextVersionIdMarker())
                     .build();
         });
-        return found;
     }
 }

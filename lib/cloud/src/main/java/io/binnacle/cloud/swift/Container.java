@@ -8,13 +8,13 @@ import io.binnacle.cloud.bucket.Claims;
 import io.binnacle.cloud.bucket.Pages;
 import io.binnacle.cloud.http.Body;
 import io.binnacle.cloud.http.BrokenTransfer;
+import io.binnacle.cloud.http.HttpError;
 import io.binnacle.cloud.http.Response;
 import io.binnacle.cloud.http.Retries;
 import io.binnacle.cloud.http.Transport;
 import io.binnacle.cloud.http.Urls;
 import io.binnacle.objects.StoredObject;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -59,35 +59,26 @@ final class Container implements Claims.Store {
 
     /** With status 202 Swift has dropped the object, because it holds something with a later time. */
     private boolean store(String target, Bytes content, Map<String, String> headers) throws IOException {
-        return retries.unless(refusal -> refusal.is(412), () -> {
-                    Response response =
-                            send("PUT", target, headers, Body.of(content)).finished();
-                    if (response.status() != 201) {
-                        throw new BrokenTransfer("the store did not keep the object: HTTP " + response.status());
-                    }
-                    return response;
-                })
-                .isPresent();
+        Retries.Call<Integer> attempt = () -> {
+            int status = send("PUT", target, headers, Body.of(content)).status();
+            if (status != 201) throw new BrokenTransfer("the store did not keep the object: HTTP " + status);
+            return status;
+        };
+        return retries.unless(412, attempt).isPresent();
     }
 
     Optional<Response> head(String key) throws IOException {
-        return retries.unless(
-                refusal -> refusal.is(404),
-                () -> send("HEAD", path(key), NEWEST, Body.NONE).finished());
+        return retries.unless(404, () -> send("HEAD", path(key), NEWEST, Body.NONE));
     }
 
     Optional<Response> get(String key, @Nullable String range) throws IOException {
         Map<String, String> headers = range == null ? NEWEST : with(NEWEST, "Range", range);
-        return retries.unless(
-                refusal -> refusal.is(404),
-                () -> send("GET", path(key), headers, Body.NONE).accepted());
+        return retries.unless(404, () -> send("GET", path(key), headers, Body.NONE));
     }
 
     @Override
     public boolean delete(String key) throws IOException {
-        retries.unless(
-                refusal -> refusal.is(404),
-                () -> send("DELETE", path(key), Map.of(), Body.NONE).finished());
+        retries.unless(404, () -> send("DELETE", path(key), Map.of(), Body.NONE));
         return true;
     }
 
@@ -97,24 +88,21 @@ final class Container implements Claims.Store {
 
     @Override
     public List<StoredObject> list(String prefix, @Nullable String after) throws IOException {
-        List<StoredObject> found = new ArrayList<>();
-        Pages.<String>readAll(marker -> {
+        return Pages.<String, StoredObject>readAll((marker, found) -> {
             String last = null;
             for (Json entry : page("prefix=" + Urls.encode(prefix), marker == null ? after : marker)) {
                 last = entry.get("name").text();
                 Long bytes = entry.get("bytes").whole();
-                if (bytes == null || !last.startsWith(prefix)) throw notAListing();
+                if (bytes == null || !last.startsWith(prefix)) throw HttpError.foreign("a Swift listing");
                 found.add(new StoredObject(last, bytes, Keystone.time(entry.get("last_modified"))));
             }
             return last;
         });
-        return found;
     }
 
     /** The folders directly below a prefix, each with that prefix and a closing slash. */
     List<String> folders(String prefix) throws IOException {
-        List<String> found = new ArrayList<>();
-        Pages.<String>readAll(marker -> {
+        return Pages.<String, String>readAll((marker, found) -> {
             String last = null;
             for (Json entry : page("delimiter=/&prefix=" + Urls.encode(prefix), marker)) {
                 String folder = entry.get("subdir").text();
@@ -123,23 +111,16 @@ final class Container implements Claims.Store {
             }
             return last;
         });
-        return found;
     }
 
     private List<Json> page(String query, @Nullable String marker) throws IOException {
         String target = "?format=json&limit=1000&" + query + (marker == null ? "" : "&marker=" + Urls.encode(marker));
-        return retries.run(() -> {
-            Response response = send("GET", target, NEWEST, Body.NONE).accepted();
-            Bytes document = response.document();
-            if (response.status() == 204) return List.of();
-            Json page = Json.parse(document);
-            if (page.kind() != Json.Kind.ARRAY) throw notAListing();
-            return page.elements();
-        });
-    }
-
-    private static IOException notAListing() {
-        return new IOException("the response is not a Swift listing; check the endpoint");
+        Response response =
+                retries.run(() -> send("GET", target, NEWEST, Body.NONE).buffered());
+        if (response.status() == 204) return List.of();
+        Json page = Json.parse(response.document());
+        if (page.kind() != Json.Kind.ARRAY) throw HttpError.foreign("a Swift listing");
+        return page.elements();
     }
 
     /** A token is used until the store rejects it, so no clock decides. */
@@ -148,8 +129,7 @@ final class Container implements Claims.Store {
             Keystone.Session session = keystone.session();
             String url = session.account() + "/" + Urls.encode(name) + target;
             Response response = transport.send(method, url, with(headers, "X-Auth-Token", session.token()), body);
-            if (response.status() != 401 || !first) return response;
-            response.body().close();
+            if (response.status() != 401 || !first) return response.accepted();
             keystone.forget(session);
         }
     }

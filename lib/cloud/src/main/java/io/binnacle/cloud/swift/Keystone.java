@@ -52,10 +52,8 @@ final class Keystone {
     }
 
     private static JsonObject identity(String method, JsonObject proof) {
-        return new JsonObject()
-                .put(
-                        "identity",
-                        new JsonObject().list("methods", List.of(method)).put(method, proof));
+        JsonObject identity = new JsonObject().list("methods", List.of(method)).put(method, proof);
+        return new JsonObject().put("identity", identity);
     }
 
     private JsonObject user() throws IOException {
@@ -97,11 +95,9 @@ final class Keystone {
 
     private Session logIn() throws IOException {
         Response response = access.transport().send("POST", url, Map.of("Content-Type", "application/json"), request);
-        if (response.status() == 400) {
-            response.document();
-            throw new HttpError(400, null, "Keystone finds the credentials malformed"); // its own words quote them
-        }
-        Json token = response.json().get("token");
+        // Keystone's own words would quote the credentials.
+        if (response.status() == 400) throw new HttpError(400, null, "Keystone finds the credentials malformed");
+        Json token = Json.parse(response.accepted().document()).get("token");
         String account = access.endpoint(access.settings().endpoint().isEmpty() ? inCatalog(token) : "");
         return new Session(response.header("X-Subject-Token"), account);
     }

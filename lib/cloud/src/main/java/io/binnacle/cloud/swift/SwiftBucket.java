@@ -69,8 +69,45 @@ public final class SwiftBucket implements Bucket {
     @Override
     public Upload begin(String key) throws IOException {
         removeAbandonedSegments();
+        String id = clock.instant().getEpochSecond() + "_" + UUID.randomUUID();
+        String folder = folder(key, id);
+        List<String> segments = new ArrayList<>();
+        return new Upload() {
+            private boolean mayBeInUse;
 
-        return new Segments(key, clock.instant().getEpochSecond() + "_" + UUID.randomUUID());
+            @Override
+            public void add(Bytes part) throws IOException {
+                String segment = folder + "0-" + segments.size();
+                container.put(segment, part, Map.of());
+                segments.add(segment);
+            }
+
+            private List<String> innerManifests() throws IOException {
+                List<String> manifests = new ArrayList<>();
+                for (int from = 0; from < segments.size(); from += MANIFEST_SEGMENTS_MAX) {
+                    int to = Math.min(segments.size(), from + MANIFEST_SEGMENTS_MAX);
+                    manifests.add(folder + manifests.size());
+                    container.putManifest(manifests.getLast(), segments.subList(from, to), Map.of());
+                }
+                return manifests;
+            }
+
+            @Override
+            public boolean complete(Bytes last) throws IOException {
+                add(last);
+                List<String> all = segments.size() > MANIFEST_SEGMENTS_MAX ? innerManifests() : segments;
+                return create(key, () -> {
+                    mayBeInUse =
+                            true; // even after a refusal, which may answer the repetition of a request that succeeded
+                    return container.putManifest(key, all, Map.of("If-None-Match", "*", UPLOAD_HEADER, id));
+                });
+            }
+
+            @Override
+            public void abort() throws IOException {
+                if (!mayBeInUse) container.deleteAll(folder);
+            }
+        };
     }
 
     /** Segments stay while their name is listed or found, so that one wrong response cannot cost an object. */
@@ -95,52 +132,6 @@ public final class SwiftBucket implements Bucket {
             found.add(new SegmentFolder(path, Long.parseLong(id.group(1)), key));
         }
         return found;
-    }
-
-    private final class Segments implements Upload {
-        private final String key;
-        private final String id;
-        private final String folder;
-        private final List<String> segments = new ArrayList<>();
-        private boolean mayBeInUse;
-
-        Segments(String key, String id) {
-            this.key = key;
-            this.id = id;
-            this.folder = folder(key, id);
-        }
-
-        @Override
-        public void add(Bytes part) throws IOException {
-            String segment = folder + "0-" + segments.size();
-            container.put(segment, part, Map.of());
-            segments.add(segment);
-        }
-
-        private List<String> innerManifests() throws IOException {
-            List<String> manifests = new ArrayList<>();
-            for (int from = 0; from < segments.size(); from += MANIFEST_SEGMENTS_MAX) {
-                int to = Math.min(segments.size(), from + MANIFEST_SEGMENTS_MAX);
-                manifests.add(folder + manifests.size());
-                container.putManifest(manifests.getLast(), segments.subList(from, to), Map.of());
-            }
-            return manifests;
-        }
-
-        @Override
-        public boolean complete(Bytes last) throws IOException {
-            add(last);
-            List<String> all = segments.size() > MANIFEST_SEGMENTS_MAX ? innerManifests() : segments;
-            return create(key, () -> {
-                mayBeInUse = true; // even after a refusal, which may answer the repetition of a request that succeeded
-                return container.putManifest(key, all, Map.of("If-None-Match", "*", UPLOAD_HEADER, id));
-            });
-        }
-
-        @Override
-        public void abort() throws IOException {
-            if (!mayBeInUse) container.deleteAll(folder);
-        }
     }
 
     @Override
@@ -177,10 +168,8 @@ public final class SwiftBucket implements Bucket {
 
     /** Some servers list a manifest as empty, and Ceph with the size of its text. Only the object itself tells. */
     private StoredObject measured(StoredObject listed) throws IOException {
-        String length = container
-                .head(listed.name())
-                .map(head -> head.header("Content-Length"))
-                .orElse("");
+        Optional<Response> head = container.head(listed.name());
+        String length = head.isEmpty() ? "" : head.get().header("Content-Length");
         return length.matches("\\d{1,18}")
                 ? new StoredObject(listed.name(), Long.parseLong(length), listed.created())
                 : listed;
