@@ -128,6 +128,13 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-io</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
       <artifactId>binnacle-rpc</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
