@@ -14,15 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param entries consecutive entries from the snapshot's index + 1, with later records replacing earlier ones; the tail
  *     may be uncommitted
  * @param lastIndex the index of the last entry or snapshot record
- * @param snapshotFound whether the log has a record of the starting snapshot
- * @param complete whether the log ended cleanly; false only if a reader tolerated a torn tail
- * @param repaired whether the last segment was repaired before it was read
  */
 public record WalContents(
-        @Nullable Bytes metadata,
-        @Nullable HardState state,
-        List<Entry> entries,
-        long lastIndex,
-        boolean snapshotFound,
-        boolean complete,
-        boolean repaired) {}
+        @Nullable Bytes metadata, @Nullable HardState state, List<Entry> entries, long lastIndex) {}

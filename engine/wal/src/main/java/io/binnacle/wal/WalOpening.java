@@ -59,7 +59,6 @@ final class WalOpening {
         try {
             for (SegmentName name : names) held.add(lock(name));
             long formerLength = held.getLast().file().size();
-            boolean repaired = false;
             try {
                 read();
                 reading.checkReach(reach, directory, null);
@@ -68,14 +67,13 @@ final class WalOpening {
                 // never treat acknowledged entries as a torn tail
                 reading.checkReach(reach, directory, torn);
                 if (!repair()) throw torn;
-                repaired = true;
                 discarded = torn.getMessage() + "; a copy is in " + copyOf(held.getLast());
                 formerLength = held.getLast().file().size();
                 read();
             }
             clearTail(formerLength);
             nameDurably();
-            return new Opened(held, reading.contents(true, repaired), positions, crc, end, discarded);
+            return new Opened(held, reading.contents(), positions, crc, end, discarded);
         } catch (IOException failed) {
             for (Held segment : held) segment.file().close();
             throw failed;

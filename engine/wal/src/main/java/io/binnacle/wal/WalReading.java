@@ -71,13 +71,13 @@ public final class WalReading {
             throws IOException {
         List<SegmentName> names = select(SegmentName.among(disk.list(directory)), at.index(), directory);
         WalReading reading = new WalReading(at, new EntryPositions(), kept);
-        boolean complete = scan(disk, directory, names, true, reading::take);
+        scan(disk, directory, names, reading::take);
         if (!reading.snapshotFound) {
             throw new WalException(
                     WalException.Kind.SNAPSHOT_NOT_FOUND,
                     "wal: snapshot not found: no record of index " + at.index() + " in " + directory);
         }
-        return reading.contents(complete, false);
+        return reading.contents();
     }
 
     /** An entry without its data, unless it changes the membership. */
@@ -90,7 +90,7 @@ public final class WalReading {
         List<SegmentName> names = SegmentName.among(disk.list(directory));
         List<WalSnapshot> snapshots = new ArrayList<>();
         HardState[] last = {new HardState(0, 0, 0)};
-        scan(disk, directory, names, true, (segment, offset, unused, record) -> {
+        scan(disk, directory, names, (segment, offset, unused, record) -> {
             Bytes data = Objects.requireNonNullElse(record.data(), Bytes.EMPTY);
             try {
                 if (record.type() == RecordType.SNAPSHOT) {
@@ -153,25 +153,20 @@ public final class WalReading {
         return selected;
     }
 
-    /** Passes every record in the segments to the sink. Returns false if the last segment has a tolerated torn tail. */
-    static boolean scan(Disk disk, Path directory, List<SegmentName> names, boolean tolerateTornEnd, RecordSink sink)
-            throws IOException {
+    /** Passes every record in the segments to the sink. The last segment may have a torn tail. */
+    private static void scan(Disk disk, Path directory, List<SegmentName> names, RecordSink sink) throws IOException {
         int crc = 0;
         for (int index = 0; index < names.size(); index++) {
             SegmentName name = names.get(index);
             boolean last = index == names.size() - 1;
             try (DiskFile file = disk.open(directory.resolve(name.toString()), Disk.Open.READ)) {
                 FrameReader reader = new FrameReader(file, name.toString(), last, crc);
-                try {
-                    readAll(reader, name, sink);
-                } catch (WalException failed) {
-                    if (last && tolerateTornEnd && failed.kind() == WalException.Kind.UNEXPECTED_END) return false;
-                    throw failed;
-                }
+                readAll(reader, name, sink);
                 crc = reader.crc();
+            } catch (WalException failed) {
+                if (!last || failed.kind() != WalException.Kind.UNEXPECTED_END) throw failed;
             }
         }
-        return true;
     }
 
     /** Reads to the segment's end. */
@@ -326,9 +321,9 @@ public final class WalReading {
         throw missing;
     }
 
-    WalContents contents(boolean complete, boolean repaired) {
+    WalContents contents() {
         List<Entry> current = replaced ? List.of() : List.copyOf(entries);
-        return new WalContents(metadata, state, current, lastIndex, snapshotFound, complete, repaired);
+        return new WalContents(metadata, state, current, lastIndex);
     }
 
     private static WalException failure(WalException.Kind kind, String what, SegmentName segment, long offset) {

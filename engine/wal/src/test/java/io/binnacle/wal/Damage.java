@@ -26,6 +26,11 @@ final class Damage {
         }
     }
 
+    /** Whether opening has cut a torn record off the log's end. */
+    static boolean wasRepaired(Wal wal) {
+        return String.valueOf(wal.discarded()).contains("a copy is in");
+    }
+
     private static void change(JsonNode edit, Path path) throws IOException {
         long offset = edit.path("offset").asLong();
         byte[] bytes = HexFormat.of().parseHex(edit.path("bytes").asText(""));

@@ -67,8 +67,8 @@ class GoldenWalTest {
         JsonNode manifest = SharedFolder.json(recorded.resolve("manifest.json"));
         try (Wal opened = Wal.open(disk, wal, start, WalConfig.DEFAULT)) {
             WalContents contents = opened.contents();
-            assertThat(contents.repaired()).isFalse();
-            assertThat(contents.snapshotFound()).isTrue();
+            assertThat(opened.discarded()).isNull();
+            assertThat(WalReading.readOnly(disk, wal, start)).isEqualTo(contents);
             HardState state = contents.state();
             JsonNode expected = manifest.get("lastHardState");
             if (expected != null && state != null) {
@@ -195,10 +195,10 @@ class GoldenWalTest {
         try {
             WalSnapshot start = WalReading.validSnapshots(disk, wal).getLast();
             try (Wal opened = Wal.open(disk, wal, start, WalConfig.DEFAULT)) {
-                outcome = opened.contents().repaired() ? "repaired" : "opened";
+                outcome = Damage.wasRepaired(opened) ? "repaired" : "opened";
                 List<String> names = disk.list(wal);
                 assertThat(names.stream().anyMatch(file -> file.endsWith(".broken")))
-                        .isEqualTo(opened.contents().repaired());
+                        .isEqualTo(Damage.wasRepaired(opened));
             }
         } catch (WalException refused) {
             outcome = String.valueOf(refused.getMessage());

@@ -196,7 +196,7 @@ class WalDamageTest {
             assertThat(wal.contents().entries()).as(where).isEqualTo(whole.entries());
             assertThat(wal.contents().state()).as(where).isEqualTo(whole.state());
             assertThat(wal.contents().metadata()).as(where).isEqualTo(whole.metadata());
-            assertThat(wal.contents().repaired()).as(where).isFalse();
+            assertThat(Damage.wasRepaired(wal)).as(where).isFalse();
         } catch (WalException named) {
             assertThat(named).as(where).hasMessageContaining(".wal'");
             assertThat(files(damaged).equals(before))
@@ -249,7 +249,7 @@ class WalDamageTest {
         byte[] before = content(disk, segment);
 
         try (Wal wal = Wal.open(disk, DIRECTORY, START, 4, entry -> entry, SMALL)) {
-            assertThat(wal.contents().repaired()).isTrue();
+            assertThat(Damage.wasRepaired(wal)).isTrue();
             assertThat(wal.contents().entries()).hasSize(4);
         }
 

@@ -114,7 +114,7 @@ class DisasterTest {
         List<String> address = List.of(Setups.peerUrl(leader.number()));
         script.forkHistory();
         script.damaged.add(stranger);
-        script.start(stranger, new MemberSetup.Cluster(address, Map.of("m4", address), "other", false, 1, false));
+        script.start(stranger, new MemberSetup.Cluster(address, Map.of("m4", address), "other", false, 1, false, null));
         script.until("the stranger serves", stranger::votes);
         follower.resume();
         var pending = script.send(follower, Rpc.leaseKeepAlive(), ApiCalls.renewal(lease), 20 * SECOND);

@@ -6,7 +6,6 @@ import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.client.etcd.Rpc;
-import io.binnacle.member.replication.world.MemberLimits;
 import io.binnacle.mvcc.StoreLimits;
 import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.Host;
@@ -19,7 +18,7 @@ final class LargeEntryTest {
     private static final long WRITE_EVERY_NANOS = 4_000_000;
     /** Pauses for up to 40 ms after every two changes; at most eight batches may wait for the log. */
     private static final Bounds SLOW = new Bounds(
-            new MemberLimits(new StoreLimits(8, 2, 4096, 64 << 10, 1 << 20), 8, 5000),
+            Bounds.limits(new StoreLimits(8, 2, 4096, 64 << 10, 1 << 20), 8, 5000),
             10_000,
             4 << 20,
             40_000_000,

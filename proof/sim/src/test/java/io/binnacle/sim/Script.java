@@ -16,6 +16,7 @@ import io.binnacle.client.etcd.Rpc;
 import io.binnacle.member.replication.applyloop.Published;
 import io.binnacle.member.replication.consensus.Leadership;
 import io.binnacle.member.replication.ports.LocalMember;
+import io.binnacle.member.state.actions.AutopilotSettings;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.config.MemberSetup;
 import io.binnacle.mvcc.EventBatch;
@@ -205,7 +206,7 @@ final class Script implements LifeWatcher {
 
     private void start(Host host, Map<String, List<String>> cluster, boolean joins, boolean forced) {
         List<String> urls = List.of(addresses.getOrDefault(host, Setups.peerUrl(host.number())));
-        start(host, new MemberSetup.Cluster(urls, cluster, token, joins, 1, forced));
+        start(host, new MemberSetup.Cluster(urls, cluster, token, joins, 1, forced, null));
     }
 
     void start(Host host, MemberSetup.Cluster cluster) {
@@ -213,11 +214,14 @@ final class Script implements LifeWatcher {
         host.start(new MemberSetup(
                 new MemberSetup.Attributes(
                         names.getOrDefault(host, "m" + host.number()),
-                        List.of("http://10.0.0." + host.number() + ":2379")),
+                        List.of("http://10.0.0." + host.number() + ":2379"),
+                        false),
                 cluster,
                 timing,
                 log,
-                new MemberSetup.Storage(Host.DATA, quotaBytes, 50, 1_000_000)));
+                new MemberSetup.Storage(Host.DATA, quotaBytes, 50, 1_000_000),
+                Setups.APPLY,
+                AutopilotSettings.DEFAULT));
     }
 
     /** Kills a host's process, with or without a power cut, and starts another. */

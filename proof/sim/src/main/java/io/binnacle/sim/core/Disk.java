@@ -68,7 +68,7 @@ final class Disk {
                     entry.type().number(), entry.typeSet(), entry.term(), entry.index(), entry.data()));
         }
         var state = new io.binnacle.api.raftpb.HardState(written.term(), written.vote(), written.commit());
-        long proven = ChangeCommits.commitOf(new WalContents(null, state, records, lastIndex(), true, true, false));
+        long proven = ChangeCommits.commitOf(new WalContents(null, state, records, lastIndex()));
         written = new HardState(written.term(), written.vote(), Math.max(proven, database));
         sync(); // every later start would prove as much
         return written;

@@ -2,6 +2,7 @@ package io.binnacle.sim.fault;
 
 import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.base.MemberIds;
+import io.binnacle.member.state.actions.AutopilotSettings;
 import io.binnacle.member.state.config.MemberSetup;
 import io.binnacle.member.state.config.Pod;
 import io.binnacle.sim.world.Host;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * occur in a run.
  */
 public final class Setups {
+
+    /** etcd's default settings. */
+    public static final MemberSetup.Apply APPLY = new MemberSetup.Apply(100_000_000L, false, 300_000_000_000L);
 
     /** The vote checks assume at least this timeout. */
     private static final int ELECTION_MILLIS_MIN = 1000;
@@ -160,6 +164,8 @@ public final class Setups {
                 new MemberSetup.Timing(
                         tickNanos, true, electionTicks, preVote, TimeUnit.SECONDS.toNanos(5) + 2 * electionNanos()),
                 new MemberSetup.Log(Host.LOG, snapshotCount, 2, catchupEntries, 2, logBytesMax),
-                new MemberSetup.Storage(Host.DATA, quotaBytes, compactionBatch, compactionPauseNanos));
+                new MemberSetup.Storage(Host.DATA, quotaBytes, compactionBatch, compactionPauseNanos),
+                APPLY,
+                AutopilotSettings.DEFAULT);
     }
 }

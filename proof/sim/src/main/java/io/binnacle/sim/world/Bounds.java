@@ -32,7 +32,7 @@ public record Bounds(
         int turnKeys = 8 << random.nextInt(10);
         int wholeBytes = 1 << (10 + random.nextInt(7));
         StoreLimits store = new StoreLimits(leafKeys, turnChanges, turnKeys, wholeBytes, wholeBytes / 16);
-        MemberLimits member = new MemberLimits(store, 8 << random.nextInt(6), 100L << random.nextInt(7));
+        MemberLimits member = limits(store, 8 << random.nextInt(6), 100L << random.nextInt(7));
         return new Bounds(
                 member,
                 4 << random.nextInt(8),
@@ -40,6 +40,24 @@ public record Bounds(
                 1L << (10 + random.nextInt(11)),
                 1024 << random.nextInt(8),
                 (int) sometimes(random, 2, WIDE.backlog));
+    }
+
+    /** Allows 4 KiB a batch on average, and as much in the inbox. The other limits are those of production. */
+    public static MemberLimits limits(StoreLimits store, int logBatches, long applyLag) {
+        MemberLimits wide = MemberLimits.DEFAULT;
+        long bytes = logBatches * 4096L;
+        return new MemberLimits(
+                store,
+                wide.raft(),
+                logBatches,
+                bytes,
+                bytes,
+                bytes,
+                applyLag,
+                wide.catchupBytes(),
+                wide.indexBytes(),
+                wide.turnMessages(),
+                wide.waitingCalls());
     }
 
     /** Picks limits of which some are so low that a few clients reach them. */

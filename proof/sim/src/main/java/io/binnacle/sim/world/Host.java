@@ -189,13 +189,27 @@ public final class Host {
     /** Starts the process and notifies observers of the outcome. */
     public void start(MemberSetup setup) {
         lives++;
-        open(setup.with(autopilot), null);
+        open(changed(setup, setup.cluster(), autopilot), null);
     }
 
     /** Closes the member and opens it again inside its process. Unlike a real one, it writes nothing as it closes. */
     void reopen(MemberSetup setup) {
         kill(false);
-        open(setup.reopened(), null);
+        MemberSetup.Cluster was = setup.cluster();
+        var unforced = new MemberSetup.Cluster(
+                was.advertisePeerUrls(),
+                was.initialCluster(),
+                was.initialClusterToken(),
+                was.joinsExisting(),
+                was.learnersMax(),
+                false,
+                was.pod());
+        open(changed(setup, unforced, setup.autopilot()), null);
+    }
+
+    private static MemberSetup changed(MemberSetup setup, MemberSetup.Cluster cluster, AutopilotSettings autopilot) {
+        return new MemberSetup(
+                setup.attributes(), cluster, setup.timing(), setup.log(), setup.storage(), setup.apply(), autopilot);
     }
 
     void open(MemberSetup setup, @Nullable NewIdentity granted) {

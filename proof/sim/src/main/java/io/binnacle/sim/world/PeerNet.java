@@ -298,7 +298,14 @@ public final class PeerNet {
             this.streams = new Streams(self.id(), random.split());
             PeerLimits limits = PeerLimits.of(ELECTION_NANOS, SILENCE_NANOS, life.bounds.pieceBytes());
             this.posts = new RaftTransport(
-                    self, inbox, life.loops(), this::open, life.host().clock(), life::offload, PeerEvents.NONE, limits);
+                    self,
+                    inbox,
+                    life.loops(),
+                    this::open,
+                    life.host().clock(),
+                    life::offload,
+                    new PeerEvents() {},
+                    limits);
             Offload writer = work -> life.offload(work, WRITE_NANOS_MAX >> random.nextInt(8));
             SnapshotFolder folder = new SnapshotFolder(life.host().disk(), Host.DATA.resolve(DataLayout.SNAP), writer);
             this.routes = new PeerRoutes(posts, folder)

@@ -36,19 +36,16 @@ public record MemberLimits(
         int turnMessages,
         int waitingCalls) {
 
-    private static final long CATCHUP_BYTES = 1L << 30;
-    private static final RaftLimits RAFT = RaftLimits.etcd().withInflightBytes(HeapShares.PROCESS.inflightBytes());
-
     /** The production limits. */
     public static final MemberLimits DEFAULT = new MemberLimits(
             StoreLimits.DEFAULT,
-            RAFT,
+            RaftLimits.etcd().withInflightBytes(HeapShares.PROCESS.inflightBytes()),
             4096,
             HeapShares.PROCESS.appendBytes(),
             HeapShares.PROCESS.peerInboxBytes(),
             HeapShares.PROCESS.peerBurstBytes(),
             5000,
-            CATCHUP_BYTES,
+            1L << 30,
             HeapShares.PROCESS.indexBytes(),
             1024,
             1 << 16);
@@ -57,21 +54,5 @@ public record MemberLimits(
     public MemberLimits {
         Check.that(logBatches >= 4 && logBytes > 0 && applyLag > 0 && catchupBytes >= 0, "invalid member limits");
         Check.that(turnMessages > 0 && waitingCalls > 0, "invalid member limits");
-    }
-
-    /** Allows 4 KiB a batch on average, and as much in the inbox. Uses the production limits for snapshots. */
-    public MemberLimits(StoreLimits store, int logBatches, long applyLag) {
-        this(
-                store,
-                RAFT,
-                logBatches,
-                logBatches * 4096L,
-                logBatches * 4096L,
-                logBatches * 4096L,
-                applyLag,
-                CATCHUP_BYTES,
-                DEFAULT.indexBytes,
-                DEFAULT.turnMessages,
-                DEFAULT.waitingCalls);
     }
 }

@@ -21,40 +21,8 @@ public record MemberSetup(
         Apply apply,
         AutopilotSettings autopilot) {
 
-    /** Applies entries with etcd's default settings. */
-    public MemberSetup(Attributes attributes, Cluster cluster, Timing timing, Log log, Storage storage) {
-        this(attributes, cluster, timing, log, storage, new Apply(100_000_000L, false, 300_000_000_000L));
-    }
-
-    /** Has the autopilot's default settings. */
-    public MemberSetup(Attributes attributes, Cluster cluster, Timing timing, Log log, Storage storage, Apply apply) {
-        this(attributes, cluster, timing, log, storage, apply, AutopilotSettings.DEFAULT);
-    }
-
-    public MemberSetup with(AutopilotSettings other) {
-        return new MemberSetup(attributes, cluster, timing, log, storage, apply, other);
-    }
-
-    /** The setup with which the member is opened again inside its process: without what was meant for one start. */
-    public MemberSetup reopened() {
-        Cluster unforced = new Cluster(
-                cluster.advertisePeerUrls(),
-                cluster.initialCluster(),
-                cluster.initialClusterToken(),
-                cluster.joinsExisting(),
-                cluster.learnersMax(),
-                false,
-                cluster.pod());
-        return new MemberSetup(attributes, unforced, timing, log, storage, apply, autopilot);
-    }
-
     /** What the member publishes about itself once it has started. */
-    public record Attributes(String name, List<String> advertiseClientUrls, boolean standby) {
-        /** Of a member that is to vote. */
-        public Attributes(String name, List<String> advertiseClientUrls) {
-            this(name, advertiseClientUrls, false);
-        }
-    }
+    public record Attributes(String name, List<String> advertiseClientUrls, boolean standby) {}
 
     /**
      * How the member finds its place in a cluster.
@@ -77,24 +45,6 @@ public record MemberSetup(
             StringJoiner pairs = new StringJoiner(",");
             new TreeMap<>(peerUrls).forEach((name, urls) -> urls.forEach(url -> pairs.add(name + "=" + url)));
             return pairs.toString();
-        }
-
-        /** Outside a StatefulSet. */
-        public Cluster(
-                List<String> advertisePeerUrls,
-                Map<String, List<String>> initialCluster,
-                String initialClusterToken,
-                boolean joinsExisting,
-                int learnersMax,
-                boolean forceNewCluster) {
-            this(
-                    advertisePeerUrls,
-                    initialCluster,
-                    initialClusterToken,
-                    joinsExisting,
-                    learnersMax,
-                    forceNewCluster,
-                    null);
         }
     }
 

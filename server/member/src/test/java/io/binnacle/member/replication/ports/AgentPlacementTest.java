@@ -151,7 +151,9 @@ class AgentPlacementTest {
                 usual.cluster(),
                 new MemberSetup.Timing(hour, true, 10, true, hour),
                 new MemberSetup.Log(data.resolve("member/wal"), 500, 2, 5, 2, 1 << 20),
-                new MemberSetup.Storage(data, -1, 1000, 0));
+                new MemberSetup.Storage(data, -1, 1000, 0),
+                usual.apply(),
+                usual.autopilot());
         Waker all = () -> threads.forEach(AgentThread::wake);
         BackendConfig backend = BackendConfig.defaults(all, all, failures::add);
         WalConfig log = new WalConfig(1 << 20, 64 << 10);

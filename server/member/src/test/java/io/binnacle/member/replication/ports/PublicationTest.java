@@ -32,10 +32,17 @@ class PublicationTest {
         MemberSetup alone = SimMember.setup(10_000);
         List<String> own = List.of(SimMember.PEER_URL);
         var founders = Map.of("m1", own, "m2", List.of("http://127.0.0.1:12004"));
-        var cluster = new MemberSetup.Cluster(own, founders, "b", false, 1, false);
+        var cluster = new MemberSetup.Cluster(own, founders, "b", false, 1, false, null);
         LocalMember member = sim.open(
                 SimMember.emptyDisk(),
-                new MemberSetup(alone.attributes(), cluster, alone.timing(), alone.log(), alone.storage()));
+                new MemberSetup(
+                        alone.attributes(),
+                        cluster,
+                        alone.timing(),
+                        alone.log(),
+                        alone.storage(),
+                        alone.apply(),
+                        alone.autopilot()));
 
         member.publish();
         sim.run(() -> member.membership().members().size() == 2);

@@ -153,12 +153,15 @@ class RecordedGroupTest {
     }
 
     private LocalMember start(Path data, boolean forced) throws Exception {
+        MemberSetup usual = SimMember.setup(10_000);
         MemberSetup setup = new MemberSetup(
-                new MemberSetup.Attributes("a", List.of("http://127.0.0.1:12001")),
-                new MemberSetup.Cluster(List.of(), Map.of(), "etcd-cluster", false, 1, forced),
+                new MemberSetup.Attributes("a", List.of("http://127.0.0.1:12001"), false),
+                new MemberSetup.Cluster(List.of(), Map.of(), "etcd-cluster", false, 1, forced, null),
                 new MemberSetup.Timing(TimeUnit.MILLISECONDS.toNanos(100), true, 10, true, TimeUnit.SECONDS.toNanos(7)),
                 new MemberSetup.Log(data.resolve("member/wal"), 10_000, 5, 5_000, 5, 256L << 20),
-                new MemberSetup.Storage(data, -1, 1000, 0));
+                new MemberSetup.Storage(data, -1, 1000, 0),
+                usual.apply(),
+                usual.autopilot());
         Waker none = () -> {};
         BackendConfig backend = BackendConfig.defaults(none, none, why -> failures.add(new IllegalStateException(why)))
                 .withInitialMapBytes(0);

@@ -35,6 +35,7 @@ import io.binnacle.member.replication.world.MemberThread;
 import io.binnacle.member.replication.world.MemberWorld;
 import io.binnacle.member.safety.autopilot.membership.Scale;
 import io.binnacle.member.safety.guard.AmnesiaGuard;
+import io.binnacle.member.state.actions.AutopilotSettings;
 import io.binnacle.member.state.commands.Identity;
 import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.member.state.config.MemberSetup;
@@ -97,17 +98,25 @@ public final class SimMember {
     public static MemberSetup setup(MemberSetup.Apply apply) {
         MemberSetup usual = setup(10_000);
         return new MemberSetup(
-                usual.attributes(), usual.cluster(), usual.timing(), usual.log(), usual.storage(), apply);
+                usual.attributes(),
+                usual.cluster(),
+                usual.timing(),
+                usual.log(),
+                usual.storage(),
+                apply,
+                usual.autopilot());
     }
 
     public static MemberSetup setup(long snapshotCount, long quotaBytes) {
         List<String> peers = List.of(PEER_URL);
         return new MemberSetup(
-                new MemberSetup.Attributes("m1", List.of("http://127.0.0.1:12001")),
-                new MemberSetup.Cluster(peers, Map.of("m1", peers), "etcd-cluster", false, 1, false),
+                new MemberSetup.Attributes("m1", List.of("http://127.0.0.1:12001"), false),
+                new MemberSetup.Cluster(peers, Map.of("m1", peers), "etcd-cluster", false, 1, false, null),
                 new MemberSetup.Timing(TimeUnit.MILLISECONDS.toNanos(100), true, 10, true, TimeUnit.SECONDS.toNanos(7)),
                 new MemberSetup.Log(DATA.resolve("member/wal"), snapshotCount, 2, 5, 2, 256L << 20),
-                new MemberSetup.Storage(DATA, quotaBytes, 1000, 0));
+                new MemberSetup.Storage(DATA, quotaBytes, 1000, 0),
+                new MemberSetup.Apply(100_000_000L, false, 300_000_000_000L),
+                AutopilotSettings.DEFAULT);
     }
 
     /** A disk that has only the parent of the data directory. */

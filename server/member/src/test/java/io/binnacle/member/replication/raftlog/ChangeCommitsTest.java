@@ -40,7 +40,7 @@ class ChangeCommitsTest {
         }
         HardState state = saved == 0 ? null : new HardState(1, 0, saved);
 
-        assertThat(ChangeCommits.commitOf(new WalContents(null, state, entries, entries.size(), true, true, false)))
+        assertThat(ChangeCommits.commitOf(new WalContents(null, state, entries, entries.size())))
                 .isEqualTo(proven);
     }
 }

@@ -49,7 +49,7 @@ class ClusterTokenTest {
     }
 
     private static boolean founded(String token, int host, List<Member> members) {
-        var flags = new MemberSetup.Cluster(urls(host), Map.of("m" + host, urls(host)), token, false, 1, false);
+        var flags = new MemberSetup.Cluster(urls(host), Map.of("m" + host, urls(host)), token, false, 1, false, null);
         return ClusterToken.founded(flags, CLUSTER, members);
     }
 

@@ -3,9 +3,6 @@ package io.binnacle.member.replication.transport.http;
 /** A listener for peer metrics. Called on any event loop and on the consensus agent's thread; must not block. */
 public interface PeerEvents {
 
-    /** Ignores all events. */
-    PeerEvents NONE = new PeerEvents() {};
-
     /** A member became reachable or unreachable. */
     default void active(long id, boolean active) {}
 
