@@ -36,10 +36,10 @@ record Http2Codec(
                 .local()
                 .flowController(new DefaultHttp2LocalFlowController(
                         connection, DefaultHttp2LocalFlowController.DEFAULT_WINDOW_UPDATE_RATIO, true));
-        connection
-                .remote()
-                .flowController(
-                        new DefaultHttp2RemoteFlowController(connection, new UniformStreamByteDistributor(connection)));
+        // By default, many responses at once would be cut into frames of 1 KiB.
+        UniformStreamByteDistributor turns = new UniformStreamByteDistributor(connection);
+        turns.minAllocationChunk(RpcConfig.FRAME_BYTES_MAX);
+        connection.remote().flowController(new DefaultHttp2RemoteFlowController(connection, turns));
         KeepAlive keepAlive =
                 secure ? KeepAlive.patient() : KeepAlive.strict(config.pings().minNanos());
         CallLimits limits = new CallLimits(config);
