@@ -151,7 +151,8 @@ public final class KvExecutor {
                 && !request.keysOnly()
                 && request.limit() >= 0
                 && !RequestCheck.filtered(request);
-        if (plainGet) return Outcome.Done.read(view.revision(), get(state, request));
+        ResponseBody single = plainGet ? get(state, request) : null;
+        if (single != null) return Outcome.Done.read(view.revision(), single);
         return answer(
                 state,
                 view.revision(),
@@ -176,11 +177,12 @@ public final class KvExecutor {
         return Outcome.Done.read(revision, new ResponseBody.Whole(out.take()));
     }
 
-    /** Reads a single key, for which order and limit are irrelevant. */
-    private static ResponseBody get(ViewReads state, Range request) {
+    /** Reads a single key, for which order and limit are irrelevant. Null if its response is not small. */
+    private static @Nullable ResponseBody get(ViewReads state, Range request) {
         KeyRevision found = new KeyRevision();
         long at = request.revision() <= 0 ? state.revision() : request.revision();
         if (!state.index().findLive(request.key(), at, found)) return ResponseBody.empty();
+        if (found.length() > state.view().limits().wholeBytes()) return null;
         Bytes record;
         try {
             record = state.load(found);
