@@ -86,7 +86,7 @@ public final class GrpcProxy implements AutoCloseable {
     private Map<String, CallHandler> special() {
         KvRelay kv = new KvRelay(upstream, keys, cache, new NewestRevision(settings.ordered()), leasing);
         Map<String, CallHandler> special = new HashMap<>();
-        special.put("/etcdserverpb.KV/Range", Relay.of(kv::range));
+        special.put("/etcdserverpb.KV/Range", Relay.of(kv::cached, kv::range));
         special.put("/etcdserverpb.KV/Put", Relay.of(kv::put));
         special.put("/etcdserverpb.KV/DeleteRange", Relay.of(kv::deleteRange));
         special.put("/etcdserverpb.KV/Txn", Relay.of(kv::txn));

@@ -18,6 +18,7 @@ import io.binnacle.base.Code;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Relays KV requests through the cache and the namespace, if there is one. A request is forwarded byte for byte unless
@@ -48,11 +49,19 @@ final class KvRelay {
         this.leasing = leasing;
     }
 
+    /** The cached response to a read, if it has one and may use it. Does not block. */
+    @Nullable
+    Bytes cached(Bytes request, CallContext caller) {
+        try {
+            Range read = Range.decode(request);
+            return caller.anonymous() && read.serializable() ? cache.get(read) : null;
+        } catch (ProtoFormatException malformed) {
+            return null; // range refuses it
+        }
+    }
+
     Bytes range(Bytes request, CallContext caller) throws Refused, InterruptedException {
         Range read = decoded(request, Range::decode);
-        boolean shared = caller.anonymous(); // one user's results must not leak to others
-        Bytes kept = shared && read.serializable() ? cache.get(read) : null;
-        if (kept != null) return kept;
         long writes = cache.writes();
         Bytes outer = outer(request, read, read.key());
         Bytes reply = leasing.read(
@@ -62,7 +71,7 @@ final class KvRelay {
                         newest.reply(() -> upstream.ask(SERVICE + "Range", true, outer, caller)),
                         RangeResponse.parser(),
                         keys::inner));
-        if (shared) cache.put(read, reply, writes);
+        if (caller.anonymous()) cache.put(read, reply, writes); // one user's results must not leak to others
         return reply;
     }
 

@@ -11,6 +11,7 @@ import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.Status;
 import io.binnacle.rpc.flow.Buffers;
 import java.util.Set;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,17 +35,24 @@ final class Relay implements CallReceiver {
         Bytes answer(Bytes request, CallContext caller) throws Refused, InterruptedException;
     }
 
+    private final BiFunction<Bytes, CallContext, @Nullable Bytes> cached;
     private final Answering answering;
     private final Call call;
     private @Nullable CallContext latest;
 
-    private Relay(Answering answering, Call call) {
+    private Relay(BiFunction<Bytes, CallContext, @Nullable Bytes> cached, Answering answering, Call call) {
+        this.cached = cached;
         this.answering = answering;
         this.call = call;
     }
 
     static CallHandler of(Answering answering) {
-        return call -> new Relay(answering, call);
+        return of((request, caller) -> null, answering);
+    }
+
+    /** A response that {@code cached} finds is sent from the loop, which saves it two changes of thread. */
+    static CallHandler of(BiFunction<Bytes, CallContext, @Nullable Bytes> cached, Answering answering) {
+        return call -> new Relay(cached, answering, call);
     }
 
     @Override
@@ -59,7 +67,12 @@ final class Relay implements CallReceiver {
         });
         CallContext caller = CallContext.of(call, admission);
         latest = caller;
-        Threads.virtual("relay", LOG::error).start(() -> answer(request, caller, admission));
+        Bytes known = cached.apply(request, caller);
+        if (known == null) {
+            Threads.virtual("relay", LOG::error).start(() -> answer(request, caller, admission));
+        } else {
+            reply(request, known, admission);
+        }
     }
 
     @Override
