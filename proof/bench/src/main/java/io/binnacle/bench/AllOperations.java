@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * Runs {@code bin/bench all}. The sites of all programs stand side by side, and take turns at each operation, so that
  * the turns of a pair are seconds apart. A first turn warms each site up, and does not count.
  *
- * @param programs ours, etcd's, and perhaps those of an earlier commit
+ * @param programs ours, etcd's, and perhaps those of earlier commits
  */
 record AllOperations(Options options, List<Programs> programs, Path work, PrintStream out) {
 
@@ -25,7 +25,7 @@ record AllOperations(Options options, List<Programs> programs, Path work, PrintS
     static final String ABOUT =
             "every feature through every interface, on a warm member or three, with sizes from a seed";
 
-    private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+    private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
     OperationTable run() throws IOException, InterruptedException {
         Shape shape = Shape.drawn(options.seed(), options.part());
@@ -47,7 +47,14 @@ record AllOperations(Options options, List<Programs> programs, Path work, PrintS
     private void onSites(List<Site> sites, int members, Shape shape, List<Operation> operations, OperationTable table)
             throws IOException, InterruptedException {
         if (sites.size() == programs.size()) {
-            for (Operation operation : operations) out.println(table.add(operation.name(), turns(sites, operation)));
+            for (Operation operation : operations) {
+                try {
+                    out.println(table.add(operation.name(), turns(sites, operation)));
+                } catch (IOException failed) { // the run fails, but goes on
+                    out.println(failed.getMessage());
+                    table.failed(operation.name());
+                }
+            }
             return;
         }
         try (Site site = new Site(programs.get(sites.size()), work.resolve("site" + sites.size()))) {
@@ -65,7 +72,11 @@ record AllOperations(Options options, List<Programs> programs, Path work, PrintS
                 if (!site.programs().canRun(operation)) continue;
                 try {
                     Cost cost = site.measure(operation, (round == 0 ? 2 : 1) * TURN_NANOS / options.part());
-                    if (round > 0) costs.get(sites.indexOf(site)).add(cost);
+                    if (round == 0) {
+                        site.awaitRest();
+                    } else {
+                        costs.get(sites.indexOf(site)).add(cost);
+                    }
                 } catch (IOException failed) {
                     throw new IOException(
                             operation.name() + ", on " + site.programs().name() + ": " + failed, failed);

@@ -142,14 +142,11 @@ public final class Bench {
         List<Programs> programs = new ArrayList<>(List.of(
                 new Programs(a.name(), Path.of(options.a().getFirst())),
                 new Programs(b.name(), Path.of(options.b().getFirst()))));
-        if (!options.against().isEmpty()) {
-            programs.add(new Programs(
-                    options.against(), Checkout.cloned(root, options.against()).resolve("bin/etcd")));
+        for (String commit : options.against()) {
+            programs.add(new Programs(commit, Checkout.cloned(root, commit).resolve("bin/etcd")));
         }
         OperationTable table = new AllOperations(options, programs, work, out).run();
-        List<String> failures = table.regressions().stream()
-                .map(name -> name + " is a quarter slower than on " + options.against() + " in each run")
-                .toList();
+        List<String> failures = table.failures();
         String body = section(AllOperations.ABOUT + " (" + options.seed() + ")", table.text(), failures)
                 + footer(AllOperations.NAME, setting, startNanos);
         out.println("\n" + body);

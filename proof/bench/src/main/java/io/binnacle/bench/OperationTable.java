@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /** The results of {@code bin/bench all}, with the worst ratio first. */
 final class OperationTable {
 
-    /** {@code ratios} are to etcd, and then to the earlier commit if there is one. */
+    /** {@code ratios} are to etcd, and then to the earlier commits. */
     private record Row(String name, double millis, List<Ratios> ratios) {
         double worst() {
             return ratios.stream()
@@ -29,8 +29,9 @@ final class OperationTable {
 
     private final List<String> others;
     private final List<Row> rows = new ArrayList<>();
+    private final List<String> failures = new ArrayList<>();
 
-    /** {@code others} are the names of etcd, and of the earlier commit if there is one. */
+    /** {@code others} are the names of etcd, and of the earlier commits. */
     OperationTable(List<String> others) {
         this.others = others;
     }
@@ -43,15 +44,20 @@ final class OperationTable {
                 name,
                 nanos / 1e6,
                 turns.stream().skip(1).map(theirs -> new Ratios(ours, theirs)).toList()));
+        for (int other = 1; other < others.size(); other++) {
+            if (rows.getLast().ratios.get(other).isRegression())
+                failures.add(name + " is a quarter slower than on " + others.get(other) + " in each run");
+        }
         return rows.getLast().text();
     }
 
-    /** The operations that have become slower since the earlier commit. */
-    List<String> regressions() {
-        return rows.stream()
-                .filter(row -> row.ratios.stream().skip(1).anyMatch(Ratios::isRegression))
-                .map(Row::name)
-                .toList();
+    void failed(String name) {
+        failures.add(name + " could not be timed");
+    }
+
+    /** A sentence for each operation that has failed, or become slower since an earlier commit. */
+    List<String> failures() {
+        return failures;
     }
 
     String text() {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param out where results are written
  * @param seed gives the sizes of {@code all}
  * @param only is found in the names of the operations that {@code all} runs
- * @param against the earlier commit beside which {@code all} runs; empty for none
+ * @param against the earlier commits beside which {@code all} runs
  */
 record Options(
         List<String> names,
@@ -37,7 +37,7 @@ record Options(
         Path out,
         long seed,
         Pattern only,
-        String against) {
+        List<String> against) {
 
     /** The page in the repository, which takes only runs that can be repeated from a commit. */
     static final String RECORDED = "proof/bench/RESULTS.md";
@@ -58,7 +58,7 @@ record Options(
 
     static final String USAGE = """
         bin/bench [NAME...] [--runs N] [--quick] [--a COMMAND] [--b COMMAND] [--out FILE]
-        bin/bench all [--against COMMIT] [--seed N] [--only REGEX] [--runs N] [--quick] [--out FILE]
+        bin/bench all [--against COMMIT]... [--seed N] [--only REGEX] [--runs N] [--quick] [--out FILE]
         bin/bench --list
         bin/bench micro [JMH ARGUMENTS]
 
@@ -95,7 +95,7 @@ record Options(
         Path out = null;
         long seed = new SecureRandom().nextInt(Integer.MAX_VALUE);
         Pattern only = Pattern.compile("");
-        String against = "";
+        List<String> against = new ArrayList<>();
         for (Iterator<String> rest = arguments.iterator(); rest.hasNext(); ) {
             String argument = rest.next();
             switch (argument) {
@@ -108,7 +108,7 @@ record Options(
                 case "--out" -> out = Path.of(value(argument, rest));
                 case "--seed" -> seed = parsed(argument, rest, Long::parseLong);
                 case "--only" -> only = parsed(argument, rest, Pattern::compile);
-                case "--against" -> against = value(argument, rest);
+                case "--against" -> against.add(value(argument, rest));
                 default -> {
                     if (argument.startsWith("-")) throw new UsageError("unknown option " + argument);
                     names.add(argument);
@@ -131,7 +131,7 @@ record Options(
                         : root.resolve(part == Scale.QUICK_PART ? "proof/bench/target/RESULTS-quick.md" : RECORDED),
                 seed,
                 only,
-                against);
+                List.copyOf(against));
     }
 
     private static String value(String option, Iterator<String> rest) throws UsageError {

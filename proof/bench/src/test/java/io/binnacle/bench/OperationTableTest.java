@@ -38,7 +38,7 @@ class OperationTableTest {
         table.add("only to etcd", List.of(turns(9, 9, 9), turns(1, 1, 1), turns(9, 9, 9)));
         table.add("new", List.of(turns(9, 9, 9), List.of(), List.of()));
 
-        assertThat(table.regressions()).containsExactly("each pair");
+        assertThat(table.failures()).containsExactly("each pair is a quarter slower than on old in each run");
     }
 
     @Test

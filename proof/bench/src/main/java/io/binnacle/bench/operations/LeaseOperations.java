@@ -31,8 +31,9 @@ final class LeaseOperations {
 
     static List<Operation> of(Shape shape) {
         return Operation.joined(List.of(
-                simple("a lease is granted and revoked", client -> revoke(client, grant(client)), GRPC, CLUSTER),
-                prepared("a renewal", client -> renewals(client, 1), GRPC, PROXY, CLUSTER),
+                simple("a lease is granted and revoked", client -> revoke(client, grant(client)), GRPC, PROXY, CLUSTER),
+                // etcd's proxy holds a lease's second renewal back for a third of its time to live.
+                prepared("a renewal", client -> renewals(client, 1), GRPC, CLUSTER),
                 prepared("many renewals on one stream", client -> renewals(client, shape.inFlight()), GRPC, CLUSTER),
                 prepared(
                         "a lease's time to live",

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,9 @@ public final class Site implements AutoCloseable {
 
     static final String SMALL = "/small/";
     static final String LARGE = "/large/";
+
+    private static final long REST_MILLIS = 40;
+    private static final int REST_POLLS_MAX = 100;
 
     /** The mean of the steps of one turn. The CPU is that of the servers and the tools, without this client's. */
     public record Cost(double nanos, double cpuNanos) {}
@@ -92,6 +96,15 @@ public final class Site implements AutoCloseable {
                 nanos = System.nanoTime() - began;
             } while (operation.repeats() && nanos < nanosMin);
             return new Cost((double) nanos / steps, (double) (cpuNanos() - cpuNanos) / steps);
+        }
+    }
+
+    /** Waits until the site's processes rest, for a few seconds at most: a warm-up leaves work for the compilers. */
+    public void awaitRest() throws IOException, InterruptedException {
+        long before = -1;
+        for (int polls = 0; polls < REST_POLLS_MAX && cpuNanos() != before; polls++) {
+            before = cpuNanos();
+            TimeUnit.MILLISECONDS.sleep(REST_MILLIS);
         }
     }
 

@@ -45,7 +45,10 @@ final class ToolOperations {
                 tool("etcdutl", "hashkv", client -> List.of("hashkv", restored(client) + "/member/snap/db")),
                 tool("etcdutl", "defrag", client -> List.of("defrag", "--data-dir=" + restored(client))),
                 tool("binnacle", "status", client -> online(client, "status")),
-                tool("binnacle", "export", client -> online(client, "export", "--prefix", shape.prefix())),
+                tool(
+                        "binnacle",
+                        "export of 10,000 keys",
+                        client -> online(client, "export", "--prefix", shape.prefix() + "000000")),
                 tool("etcdbrctl", "snapshot", ToolOperations::backup),
                 tool("etcdbrctl", "restore", client -> {
                     if (!Files.exists(client.site.file("store"))) run(client, "etcdbrctl", backup(client));
