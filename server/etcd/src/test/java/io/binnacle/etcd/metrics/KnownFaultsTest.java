@@ -132,7 +132,16 @@ class KnownFaultsTest {
                 io.binnacle.client.status.Scrape.of("etcd_server_id{server_id=\"" + id + "\"} 1\n" + page));
         var state = serves ? MemberStatus.State.HEALTHY : MemberStatus.State.STALLED;
         return new MemberStatus(
-                id, "m" + id, MemberStatus.Role.VOTER, List.of(), "", state, "", read.sample(null), read.vitals(), null);
+                id,
+                "m" + id,
+                MemberStatus.Role.VOTER,
+                List.of(),
+                "",
+                state,
+                "",
+                read.sample(null),
+                read.vitals(),
+                null);
     }
 
     private static List<YamlValue> firing(String page) throws Exception {
