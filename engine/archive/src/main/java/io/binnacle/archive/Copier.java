@@ -43,8 +43,10 @@ import org.jspecify.annotations.Nullable;
  * Brings into one archive what it lacks of another, and records it in that archive's own journal. Every object is
  * checked on the way. If the destination has keys, copies are encrypted with its current one; otherwise they keep their
  * bytes. Not thread-safe.
+ *
+ * @param parallel the number of small objects to copy at a time
  */
-public final class Copier {
+public record Copier(Archive from, Archive to, int parallel) {
 
     /**
      * What a copy did.
@@ -69,17 +71,6 @@ public final class Copier {
 
     private static final int BATCH_OBJECTS = 256;
     private static final int IN_FLIGHT_BYTES_MAX = 24 << 20;
-
-    private final Archive from;
-    private final Archive to;
-    private final int parallel;
-
-    /** Takes the number of small objects to copy at a time. */
-    public Copier(Archive from, Archive to, int parallel) {
-        this.from = from;
-        this.to = to;
-        this.parallel = parallel;
-    }
 
     /**
      * Copies bases with the deltas that follow them, each branch into the one with its number.

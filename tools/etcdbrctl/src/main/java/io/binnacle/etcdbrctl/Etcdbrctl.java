@@ -1,8 +1,6 @@
 package io.binnacle.etcdbrctl;
 
-import io.binnacle.base.Check;
 import io.binnacle.base.Threads;
-import io.binnacle.command.Command;
 import io.binnacle.command.Console;
 import io.binnacle.command.NativeLine;
 import io.binnacle.command.Program;
@@ -37,10 +35,8 @@ public final class Etcdbrctl {
 
     /** Runs a command line and returns the exit code. Interrupting the thread stops the command as a signal does. */
     public static int run(List<String> arguments, Console console) {
-        Command root = CommandTable.root();
-        Command service = Check.present(root.find("snapshot", List.of("snapshot")));
-        return new Program(root, new ProgramStyle(true, false, "", List.of(), false), "")
-                .preparing(new SharedSettings(service)::complete)
+        return new Program(CommandTable.root(), new ProgramStyle(true, false, "", List.of(), false), "")
+                .preparing(SharedSettings::complete)
                 .reportingFailures(new Log(console.err(), Log.INFO)::fatal)
                 .run(arguments, console);
     }

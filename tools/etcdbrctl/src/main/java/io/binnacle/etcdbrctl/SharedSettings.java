@@ -54,14 +54,9 @@ public final class SharedSettings {
             List.of("etcd-password", "etcd-password-file", "password"),
             List.of("encryption-key-file", "encryption-key-command"));
 
-    private final Command service;
+    private SharedSettings() {}
 
-    /** Takes the command that the service runs. */
-    SharedSettings(Command service) {
-        this.service = service;
-    }
-
-    Invocation complete(Invocation call) throws CommandFailure {
+    static Invocation complete(Invocation call) throws CommandFailure {
         FlagValues flags = call.flags();
         takeEtcdctlVariables(flags, call.console().environment());
         if (!flags.has("store") || APART.contains(call.command().name())) return call;
@@ -87,8 +82,7 @@ public final class SharedSettings {
         if (named && !past) return Optional.empty();
         Map<String, String> variables = serviceVariables(call);
         if (!variables.containsKey(FLAGS)) return Optional.empty();
-        Command service = Check.present(CommandTable.root().find("snapshot", List.of("snapshot")));
-        FlagValues installed = new SharedSettings(service).parse(variables, call.console());
+        FlagValues installed = parse(variables, call.console());
         FlagValues flags = call.flags();
         List<String> taken = new ArrayList<>();
         if (!named && !flags.given("endpoints")) {
@@ -163,7 +157,8 @@ public final class SharedSettings {
         }
     }
 
-    private FlagValues parse(Map<String, String> variables, Console console) throws CommandFailure {
+    private static FlagValues parse(Map<String, String> variables, Console console) throws CommandFailure {
+        Command service = Check.present(CommandTable.root().find("snapshot", List.of("snapshot")));
         FlagValues installed;
         try {
             installed = Program.parse(service, ServiceFile.words(variables.getOrDefault(FLAGS, "")), console)

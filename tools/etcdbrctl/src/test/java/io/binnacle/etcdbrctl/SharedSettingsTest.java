@@ -47,8 +47,7 @@ final class SharedSettingsTest {
         List<String> line = Stream.concat(Stream.of(words), Stream.of("--host-root=" + host))
                 .toList();
         Invocation call = Program.parse(Check.present(root.find(name, List.of(name))), line, console);
-        Invocation completed =
-                new SharedSettings(Check.present(root.find("snapshot", List.of("snapshot")))).complete(call);
+        Invocation completed = SharedSettings.complete(call);
         console.err().flush();
         return completed;
     }

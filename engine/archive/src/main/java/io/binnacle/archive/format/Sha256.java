@@ -1,9 +1,9 @@
 package io.binnacle.archive.format;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Digests;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /** A SHA-256 hash as four big-endian words. */
 public record Sha256(long first, long second, long third, long fourth) {
@@ -11,11 +11,7 @@ public record Sha256(long first, long second, long third, long fourth) {
     public static final int BYTES = 32;
 
     public static MessageDigest digest() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException absent) {
-            throw new IllegalStateException("every JDK has SHA-256", absent);
-        }
+        return Digests.sha256();
     }
 
     static Sha256 finish(MessageDigest digest) {

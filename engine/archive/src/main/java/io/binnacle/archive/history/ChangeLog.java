@@ -13,8 +13,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The changes of one timeline, streamed in revision order. They come from the deltas, with times. Where there is no
  * delta they come from the history inside the next base, without times, and what that has compacted is a gap.
+ *
+ * @param scratch must exist, and needs room for a database if a base has to be read
  */
-public final class ChangeLog {
+public record ChangeLog(ArchiveReader reader, Timeline timeline, BaseHistory.Opener bases, Path scratch) {
     /** Revision 1 is the empty store. */
     public static final long FIRST_REVISION = 2;
 
@@ -49,19 +51,6 @@ public final class ChangeLog {
      */
     public record Extent(
             @Nullable RevisionTime first, @Nullable RevisionTime last) {}
-
-    private final ArchiveReader reader;
-    private final Timeline timeline;
-    private final BaseHistory.Opener bases;
-    private final Path scratch;
-
-    /** The scratch directory must exist, and needs room for a database if a base has to be read. */
-    public ChangeLog(ArchiveReader reader, Timeline timeline, BaseHistory.Opener bases, Path scratch) {
-        this.reader = reader;
-        this.timeline = timeline;
-        this.bases = bases;
-        this.scratch = scratch;
-    }
 
     /**
      * The part between two moments.
@@ -100,7 +89,7 @@ public final class ChangeLog {
 
     /** Visits a span's changes of some keys, and the places where changes or their times are missing. */
     public Extent read(Span span, Scope scope, Visitor visitor) throws IOException {
-        return new TimelineScan(reader, timeline, bases, scratch, new EntryEmitter(span, scope, visitor)).run(span);
+        return new TimelineScan(this, new EntryEmitter(span, scope, visitor)).run(span);
     }
 
     /** Visits the changes of some keys from one revision to another, and passes over what is missing. */

@@ -1,6 +1,5 @@
 package io.binnacle.archive.history;
 
-import io.binnacle.archive.ArchiveReader;
 import io.binnacle.archive.Prefetch;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.format.Change;
@@ -22,10 +21,8 @@ final class TimelineScan {
     /** Changes that a restarted writer receives within this time are its backlog, so their real times are unknown. */
     private static final int CATCH_UP_SECONDS = 1;
 
-    private final ArchiveReader reader;
+    private final ChangeLog log;
     private final Timeline timeline;
-    private final BaseHistory.Opener bases;
-    private final Path scratch;
     private final EntryEmitter emitter;
     /** The first revision that is not accounted for. */
     private long next;
@@ -36,12 +33,9 @@ final class TimelineScan {
     /** Why the deltas before {@code next} could not be read. */
     private @Nullable String damage;
 
-    TimelineScan(
-            ArchiveReader reader, Timeline timeline, BaseHistory.Opener bases, Path scratch, EntryEmitter emitter) {
-        this.reader = reader;
-        this.timeline = timeline;
-        this.bases = bases;
-        this.scratch = scratch;
+    TimelineScan(ChangeLog log, EntryEmitter emitter) {
+        this.log = log;
+        this.timeline = log.timeline();
         this.emitter = emitter;
     }
 
@@ -51,7 +45,7 @@ final class TimelineScan {
                 .filter(delta -> delta.last() >= span.first() && delta.first() <= span.last())
                 .sorted(Comparator.comparingLong(Item::first))
                 .toList();
-        try (Prefetch prefetch = new Prefetch(reader, deltas, scratch, FETCHERS)) {
+        try (Prefetch prefetch = new Prefetch(log.reader(), deltas, log.scratch(), FETCHERS)) {
             for (Item delta : deltas) {
                 try (DeltaReader changes = prefetch.next()) {
                     withoutDeltas(delta.first() - 1);
@@ -102,10 +96,10 @@ final class TimelineScan {
     }
 
     private void fromBase(Item base, long last) throws IOException {
-        Path file = scratch.resolve("base");
+        Path file = log.scratch().resolve("base");
         try {
-            reader.readBase(base, file, false, unused -> {});
-            try (BaseHistory history = bases.open(file)) {
+            log.reader().readBase(base, file, false, unused -> {});
+            try (BaseHistory history = log.bases().open(file)) {
                 gap(Math.min(history.compactRevision(), last), "they were compacted, and no delta holds them");
                 if (next > last) return;
                 emitter.undated(next, base.time(), damage == null ? "they come from " + base.path() : damage);

@@ -27,7 +27,7 @@ import java.util.List;
  * Judges a stopped member's files by reading them. Only what they contain can make them unusable: a lock, a missing
  * permission or a failed read is an exception, and no reason to replace them.
  */
-final class Validation {
+record Validation(Path database, Path wal) {
     /** What validation makes of a data directory. */
     sealed interface Result {
         /** A member can start on it. */
@@ -47,16 +47,7 @@ final class Validation {
         record Unusable(String reason) implements Result {}
     }
 
-    private final Disk disk = new SystemDisk();
-    private final Path snapshots;
-    private final Path database;
-    private final Path wal;
-
-    Validation(Path database, Path wal) {
-        this.snapshots = Check.present(database.getParent());
-        this.database = database;
-        this.wal = wal;
-    }
+    private static final Disk DISK = new SystemDisk();
 
     /**
      * Examines the files.
@@ -65,7 +56,7 @@ final class Validation {
      * @param backupRevision the revision that the files must reach, or 0
      */
     Result examine(boolean full, long backupRevision) throws IOException {
-        boolean hasLog = !Files.notExists(wal) && WalReading.exists(disk, wal);
+        boolean hasLog = !Files.notExists(wal) && WalReading.exists(DISK, wal);
         if (Files.notExists(database) || Files.size(database) == 0) {
             return hasLog ? new Result.Unusable(database + " is missing or empty") : new Result.Blank();
         }
@@ -95,9 +86,10 @@ final class Validation {
 
     /** The database trails the log after a crash. Each write that it has yet to apply adds one revision at most. */
     private Result examineLog(long applied, long revision, long backupRevision) throws IOException {
-        WalSnapshot start = WalReading.newestSnapshot(disk, wal);
+        WalSnapshot start = WalReading.newestSnapshot(DISK, wal);
+        Path snapshots = Check.present(database.getParent());
         String name = SnapFiles.name(start.term(), start.index());
-        if (Files.exists(snapshots.resolve(name))) new SnapFiles(disk, snapshots).read(name);
+        if (Files.exists(snapshots.resolve(name))) new SnapFiles(DISK, snapshots).read(name);
         if (applied < start.index()) {
             // A member that has received a database puts it in place when it starts.
             if (Files.exists(snapshots.resolve(DataLayout.receivedName(start.index())))) return new Result.Valid();
@@ -105,7 +97,7 @@ final class Validation {
                     "the database ends at index " + applied + ", before the snapshot at " + start.index());
         }
         WalContents log = WalReading.readOnly(
-                disk,
+                DISK,
                 wal,
                 start,
                 entry -> new Entry(

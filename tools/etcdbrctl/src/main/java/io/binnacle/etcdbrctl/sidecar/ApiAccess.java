@@ -50,19 +50,11 @@ final class ApiAccess {
     /** What a path is for. */
     enum Purpose {
         /** Something that etcd-wrapper reads. */
-        STARTUP_QUERY(true, false),
+        STARTUP_QUERY,
         /** Something that etcd-wrapper triggers. */
-        STARTUP_ACTION(true, true),
-        QUERY(false, false),
-        ACTION(false, true);
-
-        private final boolean startup;
-        private final boolean acts;
-
-        Purpose(boolean startup, boolean acts) {
-            this.startup = startup;
-            this.acts = acts;
-        }
+        STARTUP_ACTION,
+        QUERY,
+        ACTION
     }
 
     private final @Nullable Path tokenFile;
@@ -97,8 +89,10 @@ final class ApiAccess {
 
     /** Wraps a handler so that it sees only requests that are allowed. */
     WebServer.Handler guard(Purpose purpose, WebServer.Handler handler) {
+        boolean startup = purpose == Purpose.STARTUP_QUERY || purpose == Purpose.STARTUP_ACTION;
+        boolean acts = purpose == Purpose.ACTION || purpose == Purpose.STARTUP_ACTION;
         return request -> {
-            if (open || (isLocal(request) && (purpose.startup || !hasLogin))) return handler.handle(request);
+            if (open || (isLocal(request) && (startup || !hasLogin))) return handler.handle(request);
             if (!request.certified() && !hasToken(request)) {
                 return Response.text(
                                 401,
@@ -106,7 +100,7 @@ final class ApiAccess {
                                         + "\n")
                         .with("WWW-Authenticate", "Bearer");
             }
-            if (purpose.acts && !request.method().equals("POST")) {
+            if (acts && !request.method().equals("POST")) {
                 return Response.text(405, "this path needs POST\n").with("Allow", "POST");
             }
             return handler.handle(request);

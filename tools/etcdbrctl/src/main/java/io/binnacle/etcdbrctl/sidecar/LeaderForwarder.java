@@ -16,22 +16,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Passes a request on to the leader's sidecar: the same port, on the host of the leader's client URL. Thread-safe. */
-final class LeaderForwarder {
+record LeaderForwarder(ClusterConnection cluster, ServerSettings settings, Log log) {
     /** Two sidecars that each take the other for the leader must not pass a request back and forth. */
     private static final String FORWARDED = "x-etcdbrctl-forwarded";
 
     /** A full snapshot is fetched, hashed by two members, and stored. */
     private static final int SNAPSHOT_PASSES = 4;
-
-    private final ClusterConnection cluster;
-    private final ServerSettings settings;
-    private final Log log;
-
-    LeaderForwarder(ClusterConnection cluster, ServerSettings settings, Log log) {
-        this.cluster = cluster;
-        this.settings = settings;
-        this.log = log;
-    }
 
     /**
      * The leader's response, or 405 if there is no healthy leader.

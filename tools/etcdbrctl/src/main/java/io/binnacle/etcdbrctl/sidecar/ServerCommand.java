@@ -45,7 +45,7 @@ public final class ServerCommand {
             if (!hasStore) {
                 monitor.log().warn("No snapstore storage provider configured. Will not start backup schedule.");
             }
-            new Sidecar(call, settings, backups, monitor).run();
+            Sidecar.run(call, settings, backups, monitor);
         } catch (IOException e) {
             throw CommandFailure.of(1, Log.describe(e));
         }

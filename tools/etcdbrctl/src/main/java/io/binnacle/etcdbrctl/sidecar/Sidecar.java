@@ -24,56 +24,28 @@ import org.jspecify.annotations.Nullable;
 
 /** Wires the parts of the server together and runs them. */
 final class Sidecar {
-    private final Invocation call;
-    private final ServerSettings settings;
-    private final Monitor monitor;
-    private final ApiAccess access;
-    private final OwnMembership membership;
-    private final Initialization initialization;
-    private final LeaseRenewal leases;
-    private final LeaderBackup leadership;
-    private final MemberDuties duties;
-    private final Defragmenter defragmenter;
-    private final SnapshotPaths snapshots;
+    private Sidecar() {}
 
-    /** Checks the remaining flags and starts nothing. There are no backups if no store is configured. */
-    Sidecar(Invocation call, ServerSettings settings, @Nullable Backups backups, Monitor monitor)
+    /** Checks the remaining flags, and serves until the thread is interrupted. Without a store there are no backups. */
+    static void run(Invocation call, ServerSettings settings, @Nullable Backups backups, Monitor monitor)
             throws CommandFailure, IOException {
-        this.call = call;
-        this.settings = settings;
-        this.monitor = monitor;
         ClusterConnection cluster = ClusterFlags.read(call);
         Archive archive = backups == null ? null : backups.archive();
         Calls member = new Calls(cluster, cluster.endpoints().subList(0, 1), settings.pollNanos());
-        access = new ApiAccess(call);
-        defragmenter = new Defragmenter(call, cluster, monitor);
-        leases = new LeaseRenewal(call, EtcdConfig.read(call.console()), monitor);
-        membership = new OwnMembership(cluster, monitor);
-        initialization = new Initialization(new Initializer(call, archive, membership, monitor), monitor);
-        leadership = new LeaderBackup(member, settings.pollPeriod(), backups, leases, monitor);
-        duties = new MemberDuties(call.console(), settings, cluster, membership, leadership, monitor);
-        snapshots = new SnapshotPaths(
-                backups, leadership, new LeaderForwarder(cluster, settings, monitor.log()), monitor.log());
-    }
+        var access = new ApiAccess(call);
+        var defragmenter = new Defragmenter(call, cluster, monitor);
+        var leases = new LeaseRenewal(call, EtcdConfig.read(call.console()), monitor);
+        var membership = new OwnMembership(cluster, monitor);
+        var initialization = new Initialization(new Initializer(call, archive, membership, monitor), monitor);
+        var leadership = new LeaderBackup(member, settings.pollPeriod(), backups, leases, monitor);
+        var duties = new MemberDuties(call.console(), settings, cluster, membership, leadership, monitor);
+        var forwarder = new LeaderForwarder(cluster, settings, monitor.log());
+        var snapshots = new SnapshotPaths(backups, leadership, forwarder, monitor.log());
 
-    /** Serves until the thread is interrupted. */
-    void run() throws CommandFailure, IOException {
-        try (leadership;
-                var _ = WebServer.start(settings.address(), settings.tls(), paths(), monitor.log());
-                var _ = new Worker("initializer", monitor, initialization::step);
-                var _ = new Worker("leadership", monitor, leadership::poll);
-                var _ = new Worker("membership", monitor, duties::step);
-                var _ = new Worker("leases", monitor, () -> leases.step(leadership.status(), settings.pollPeriod()));
-                var _ = defragmenter.start(leadership::leads, () -> {})) {
-            monitor.awaitStop();
-        }
-    }
-
-    private Map<String, WebServer.Handler> paths() {
         Map<String, WebServer.Handler> paths = new HashMap<>();
-        paths.put("/healthz", _ -> health());
+        paths.put("/healthz", _ -> health(leadership.isHealthy() && !initialization.inProgress()));
         paths.put("/metrics", _ -> monitor.metrics().page());
-        paths.put("/config", access.guard(Purpose.STARTUP_QUERY, _ -> configuration()));
+        paths.put("/config", access.guard(Purpose.STARTUP_QUERY, _ -> configuration(call, membership)));
         paths.put("/initialization/start", access.guard(Purpose.STARTUP_ACTION, initialization::start));
         paths.put("/initialization/status", access.guard(Purpose.STARTUP_QUERY, _ -> initialization.status()));
         paths.put("/restore/progress", access.guard(Purpose.STARTUP_QUERY, _ -> initialization.progress()));
@@ -83,16 +55,25 @@ final class Sidecar {
         if (settings.profiling()) {
             paths.put(ProfilePaths.PREFIX, access.guard(Purpose.QUERY, new ProfilePaths(call.line())));
         }
-        return paths;
+
+        try (leadership;
+                var _ = WebServer.start(settings.address(), settings.tls(), paths, monitor.log());
+                var _ = new Worker("initializer", monitor, initialization::step);
+                var _ = new Worker("leadership", monitor, leadership::poll);
+                var _ = new Worker("membership", monitor, duties::step);
+                var _ = new Worker("leases", monitor, () -> leases.step(leadership.status(), settings.pollPeriod()));
+                var _ = defragmenter.start(leadership::leads, () -> {})) {
+            monitor.awaitStop();
+        }
     }
 
-    private Response health() {
-        boolean healthy = leadership.isHealthy() && !initialization.inProgress();
+    private static Response health(boolean healthy) {
         return Response.text(
                 healthy ? 200 : 503, new JsonObject().put("health", healthy).toString());
     }
 
-    private Response configuration() throws IOException, InterruptedException {
+    private static Response configuration(Invocation call, OwnMembership membership)
+            throws IOException, InterruptedException {
         return Response.of(200, "application/x-yaml", membership.configuration(EtcdConfig.read(call.console())));
     }
 }

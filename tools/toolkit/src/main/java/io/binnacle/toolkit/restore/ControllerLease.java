@@ -4,8 +4,8 @@ import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.Node;
+import io.binnacle.objects.Pause;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +41,7 @@ record ControllerLease(Decoder decoder) {
         if (first == null) return new Unknown();
         long endNanos = System.nanoTime() + duration(first).toNanos();
         for (boolean expired = false; !expired; ) {
-            pause();
+            Pause.REAL.waitNanos(PAUSE.toNanos());
             expired = System.nanoTime() - endNanos >= 0;
             KeyValue now = read(cluster);
             if (now == null || now.modRevision() != first.modRevision()) return new Running();
@@ -52,14 +52,5 @@ record ControllerLease(Decoder decoder) {
     private Duration duration(KeyValue lease) {
         Node seconds = decoder.decode(lease).tree().get("spec", "leaseDurationSeconds");
         return Duration.ofSeconds(seconds.exists() ? Math.clamp(seconds.whole(), 1, SECONDS_MAX) : USUAL_SECONDS);
-    }
-
-    private static void pause() throws InterruptedIOException {
-        try {
-            Thread.sleep(PAUSE);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
-        }
     }
 }

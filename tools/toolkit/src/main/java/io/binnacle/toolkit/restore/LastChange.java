@@ -14,16 +14,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /** Searches a timeline backwards for a key's last change: in the deltas, and in a base where there are none. */
-final class LastChange {
-    private final Archive archive;
-    private final PlanReplayer replayer;
-    private final Bytes key;
-
-    LastChange(Archive archive, PlanReplayer replayer, Bytes key) {
-        this.archive = archive;
-        this.replayer = replayer;
-        this.key = key;
-    }
+record LastChange(Archive archive, PlanReplayer replayer, Bytes key) {
 
     /** The revision of the last change up to a plan's end. */
     long upTo(Plan end) throws IOException {
