@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.base.Bytes;
 import io.binnacle.cloud.bucket.Bucket;
 import io.binnacle.cloud.bucket.Pages;
+import io.binnacle.cloud.gcs.GcsBucket;
 import io.binnacle.cloud.http.Body;
 import io.binnacle.cloud.http.BrokenTransfer;
 import io.binnacle.cloud.http.Retries;
@@ -214,6 +215,25 @@ final class TransferTest {
         Gateway gateway = setup.gateway((request, client) ->
                 ("HTTP/1.1 " + status + " -\r\n" + header + "\r\n" + Gateway.FROM_AZURE + "\r\n\r\n").getBytes(UTF_8));
         assertThatThrownBy(() -> StoreContract.bytes(open(gateway), "a", 1)).hasMessageContaining(error);
+    }
+
+    @Test
+    void aClosedDownloadIsNotResumed() throws IOException {
+        Gateway gateway = setup.gateway((request, client) -> Gateway.reply(200, "x", Gateway.FROM_AZURE));
+        InputStream in = open(gateway).read("a", 0);
+        in.close();
+        assertThatThrownBy(in::read).hasMessageEndingWith("the response is closed");
+        assertThat(gateway.requests).hasSize(1);
+    }
+
+    @Test
+    void googleIsGivenTheChecksumOfAllParts() throws IOException {
+        Gateway gateway = setup.gateway((request, unused) ->
+                Gateway.reply(200, "{}", "Location: http://other.invalid/upload/1", "Range: bytes=0-3"));
+        Bucket.Upload upload = new GcsBucket(setup.access(Provider.GCS, gateway.url())).begin("a");
+        upload.add(Bytes.utf8("1234"));
+        assertThat(upload.complete(Bytes.utf8("56789"))).isTrue();
+        assertThat(gateway.requests.getLast().header("X-Goog-Hash")).isEqualTo("crc32c=4waSgw=="); // e3069283
     }
 
     @Test

@@ -204,7 +204,9 @@ public final class AzureBucket implements Bucket {
                     .setHeader(HttpHeaderName.CONTENT_LENGTH, "0") // the SDK signs a missing length wrongly
                     .setHeader(HttpHeaderName.RANGE, range);
             HttpResponse response = container.getHttpPipeline().sendSync(request, AzureTransport.DOWNLOAD);
-            return new Download(response.getBodyAsInputStreamSync(), response.getHeaderValue(HttpHeaderName.ETAG));
+            // Its getBodyAsInputStreamSync would pass every few kilobytes through Reactor.
+            return new Download(
+                    response.getBodyAsBinaryData().toStream(), response.getHeaderValue(HttpHeaderName.ETAG));
         });
     }
 

@@ -16,7 +16,6 @@ import com.google.api.client.util.DateTime;
 import com.google.api.client.util.ExponentialBackOff;
 import com.google.api.services.storage.Storage;
 import com.google.api.services.storage.model.StorageObject;
-import com.google.common.primitives.Ints;
 import io.binnacle.base.Bytes;
 import io.binnacle.cloud.bucket.Bucket;
 import io.binnacle.cloud.bucket.BucketAccess;
@@ -28,6 +27,7 @@ import io.binnacle.cloud.http.Retries;
 import io.binnacle.cloud.http.Urls;
 import io.binnacle.objects.StoredObject;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -137,8 +137,8 @@ public final class GcsBucket implements Bucket {
             @Override
             public boolean complete(Bytes last) throws IOException {
                 checksum.update(last.asByteBuffer());
-                String hash =
-                        "crc32c=" + Base64.getEncoder().encodeToString(Ints.toByteArray((int) checksum.getValue()));
+                var crc = ByteBuffer.allocate(Integer.BYTES).putInt((int) checksum.getValue());
+                String hash = "crc32c=" + Base64.getEncoder().encodeToString(crc.array());
                 try {
                     if (session.isPresent()) retries.run(() -> send(session.get(), last, sentBytes, hash));
                     return session.isPresent();

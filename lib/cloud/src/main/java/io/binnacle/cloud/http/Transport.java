@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -81,7 +80,7 @@ public final class Transport implements Closeable {
                 await(client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofInputStream()), movedNanos, target);
         int status = received.statusCode();
         var shown = HttpHeaders.of(received.headers().map(), (name, unused) -> !isOrder(name, status));
-        var response = new Response(status, shown, watched(received.body(), target));
+        var response = new Response(status, shown, new ResponseStream(received.body(), timeout));
         if (method.equals("GET") && (status == 200 || status == 206)) return checked(received.request(), response);
         Response whole = response.buffered();
         if (HttpError.TRANSIENT_STATUSES.contains(status)) Pause.REAL.waitNanos(askedPauseNanos(received.headers()));
@@ -125,32 +124,6 @@ public final class Transport implements Closeable {
             }
         };
         return BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(watched), body.length());
-    }
-
-    /** The JDK sets no limit to a read, so when it has no byte ready, another thread waits for the next. */
-    private InputStream watched(InputStream in, URI target) {
-        return new BulkInput() {
-            @Override
-            protected int readSome(byte[] into, int offset, int length) throws IOException {
-                if (in.available() == 0) {
-                    var next = new FutureTask<Integer>(in::read);
-                    Thread.startVirtualThread(next);
-                    int first = await(next, new AtomicLong(System.nanoTime()), target);
-                    if (first >= 0) into[offset] = (byte) first;
-                    return first < 0 ? -1 : 1;
-                }
-                try {
-                    return in.read(into, offset, length);
-                } catch (IOException e) {
-                    throw new BrokenTransfer(proxies.route(target) + ": " + reason(e));
-                }
-            }
-
-            @Override
-            public void close() throws IOException {
-                in.close();
-            }
-        };
     }
 
     private <T> T await(Future<T> pending, AtomicLong movedNanos, URI target) throws IOException {

@@ -97,8 +97,8 @@ public final class SwiftBucket implements Bucket {
                 add(last);
                 List<String> all = segments.size() > MANIFEST_SEGMENTS_MAX ? innerManifests() : segments;
                 return create(key, () -> {
-                    mayBeInUse =
-                            true; // even after a refusal, which may answer the repetition of a request that succeeded
+                    // Even a refusal may answer the repetition of a request that succeeded.
+                    mayBeInUse = true;
                     return container.putManifest(key, all, Map.of("If-None-Match", "*", UPLOAD_HEADER, id));
                 });
             }
