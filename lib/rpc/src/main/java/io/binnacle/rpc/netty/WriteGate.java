@@ -87,9 +87,15 @@ final class WriteGate extends ChannelDuplexHandler {
             return;
         }
         count((long) queue.readableBytes() + length);
-        boolean dropped = account.isClosing();
-        if (dropped) bytes.release(); // the promise fails when the connection closes
-        queue.add(dropped ? Unpooled.EMPTY_BUFFER : bytes, promise);
+        if (!account.isClosing()) {
+            queue.add(bytes, promise);
+            return;
+        }
+        bytes.release();
+        queue.add(Unpooled.EMPTY_BUFFER, promise); // which fails when the connection closes
+        // What is dropped reaches no water mark, and a producer that goes on would keep the loop from closing.
+        ChannelOutboundBuffer buffer = channel.unsafe().outboundBuffer();
+        if (buffer != null) buffer.setUserDefinedWritability(1, false);
     }
 
     @Override

@@ -134,6 +134,17 @@ class WriteGateTest {
     }
 
     @Test
+    void aConnectionThatIsGivenUpStopsItsProducer() {
+        for (int at = 0; at < 11; at++) holding(1, 1_000_000);
+        SlowChannel channel = new SlowChannel(memory);
+        ByteBuf dropped = Unpooled.wrappedBuffer(new byte[100_000]);
+        channel.pipeline().write(dropped);
+        assertThat(dropped.refCnt()).isZero();
+        assertThat(channel.isOpen()).isTrue();
+        assertThat(channel.isWritable()).isFalse();
+    }
+
+    @Test
     void aNearlyFullOverdraftClosesTheClientsThatHaveStoppedAndNoneThatReads() {
         SlowChannel stopped = holding(4, 1_000_000);
         SlowChannel reading = holding(5, 1_000_000);
