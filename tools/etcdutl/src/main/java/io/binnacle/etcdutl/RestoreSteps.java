@@ -14,7 +14,7 @@ import io.binnacle.restore.InitialCluster;
 import io.binnacle.restore.RestoredMember;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Turns a copied database into a new member's. The transactions and log lines follow etcd's, so that the resulting
@@ -37,12 +37,14 @@ final class RestoreSteps {
     void run(Disk disk, Path wal, Path snap, long bump) throws IOException, CommandFailure, InterruptedException {
         RestoredMember member = new RestoredMember(cluster);
         log.info("Trimming membership information from the backend...");
-        twice((_, writer) -> RestoredMember.removeMembers(writer));
-        if (bump != 0) twice((file, writer) -> bump(file, writer, bump));
-        transaction((_, writer) -> member.addMembers(writer));
-        cluster.members().forEach(this::logAdded);
-        member.writeLog(disk, call.flags().string("name"), RestoredMember.FIRST_TERM, wal, snap);
-        transaction((_, writer) -> member.setIndex(writer));
+        try (BoltFile file = Database.open(call, db, db.toString(), false, log)) {
+            twice(file, RestoredMember::removeMembers);
+            if (bump != 0) twice(file, writer -> bump(file, writer, bump));
+            transaction(file, member::addMembers);
+            cluster.members().forEach(this::logAdded);
+            member.writeLog(disk, call.flags().string("name"), RestoredMember.FIRST_TERM, wal, snap);
+            transaction(file, member::setIndex);
+        }
     }
 
     private void logAdded(InitialCluster.Founder member) {
@@ -79,20 +81,18 @@ final class RestoreSteps {
      * Commits the change and then an empty transaction, as etcd does here. The second commit only advances the
      * transaction id.
      */
-    private void twice(BiConsumer<BoltFile, BoltWriter> change) throws CommandFailure, InterruptedException {
-        transaction(change);
-        transaction((_, _) -> {});
+    private static void twice(BoltFile file, Consumer<BoltWriter> change) {
+        transaction(file, change);
+        transaction(file, _ -> {});
     }
 
-    private void transaction(BiConsumer<BoltFile, BoltWriter> change) throws CommandFailure, InterruptedException {
-        try (BoltFile file = Database.open(call, db, db.toString(), false, log)) {
-            BoltWriter writer = file.begin();
-            try {
-                change.accept(file, writer);
-                writer.commit();
-            } finally {
-                writer.rollback();
-            }
+    private static void transaction(BoltFile file, Consumer<BoltWriter> change) {
+        BoltWriter writer = file.begin();
+        try {
+            change.accept(writer);
+            writer.commit();
+        } finally {
+            writer.rollback();
         }
     }
 }
