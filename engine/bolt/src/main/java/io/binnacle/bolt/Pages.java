@@ -184,9 +184,12 @@ final class Pages {
         return 1 + Integer.toUnsignedLong(bytes(id * pageSize, pageSize).getInt(12));
     }
 
-    /** Whether {@link #load} would not wait for the disk. */
+    /** Whether {@link #load} would not wait for the disk. A page that was read a moment ago needs no question. */
     boolean isCached(long id) {
-        return isCached(id, 1) && isCached(id, span(id));
+        if (recent.has(id, source.period())) return true;
+        if (!isCached(id, 1)) return false;
+        long span = span(id);
+        return span == 1 || isCached(id, span);
     }
 
     boolean isCached(long id, long count) {
