@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * Runs {@code bin/bench all}. The sites of all programs stand side by side, and take turns at each operation, so that
- * the turns of a pair are seconds apart. A first turn warms each site up, and does not count.
+ * the turns of a pair are seconds apart. A first turn warms each site up, and does not count. A tool has none.
  *
  * @param programs ours, etcd's, and perhaps those of earlier commits
  */
@@ -67,7 +67,7 @@ record AllOperations(Options options, List<Programs> programs, Path work, PrintS
     private List<List<Cost>> turns(List<Site> sites, Operation operation) throws IOException, InterruptedException {
         List<List<Cost>> costs =
                 Stream.<List<Cost>>generate(ArrayList::new).limit(sites.size()).toList();
-        for (int round = 0; round <= options.runs(); round++) {
+        for (int round = operation.tool().isEmpty() ? 0 : 1; round <= options.runs(); round++) {
             for (Site site : round % 2 == 0 ? sites : sites.reversed()) {
                 if (!site.programs().canRun(operation)) continue;
                 try {

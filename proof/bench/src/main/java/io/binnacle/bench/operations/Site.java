@@ -18,7 +18,9 @@ import io.binnacle.prove.process.StartFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,8 @@ public final class Site implements AutoCloseable {
     private @Nullable ProxyProcess proxy;
     private long createdRevision;
     boolean requiresLogins;
+    /** The tools that have run once, and so are built and have their AOT caches. */
+    final Set<String> trained = new HashSet<>();
 
     /** The directory is this site's alone. */
     public Site(Programs programs, Path directory) {

@@ -58,6 +58,7 @@ final class ToolOperations {
 
     private static Operation tool(String tool, String what, Arguments arguments) {
         return new Operation(Route.TOOL, tool + " " + what, tool, false, client -> {
+            if (client.site.trained.add(tool)) run(client, tool, List.of("--help"));
             List<String> line = arguments.of(client);
             return () -> run(client, tool, line);
         });

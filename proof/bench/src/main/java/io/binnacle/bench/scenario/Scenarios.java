@@ -1,9 +1,7 @@
 package io.binnacle.bench.scenario;
 
 import io.binnacle.bench.load.EtcdBenchmark;
-import io.binnacle.bench.load.H2Load;
 import io.binnacle.bench.load.Method;
-import io.binnacle.bench.load.Request;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,37 +11,13 @@ import java.util.stream.Stream;
 public final class Scenarios {
 
     private static final String ONE = Throughput.EXISTING;
-    private static final int VALUE_BYTES = Throughput.VALUE_BYTES;
     private static final long KEY_SPACE = 1_000_000;
-    private static final long WARM_UP = 300_000;
-    private static final Request PUT = Request.put(ONE, VALUE_BYTES);
-    private static final Request GET = Request.get(ONE, false);
 
     private Scenarios() {}
 
     /** Returns all scenarios. */
     public static List<Scenario> all() {
-        return Stream.of(throughput(), etcdBenchmark(), others())
-                .flatMap(List::stream)
-                .toList();
-    }
-
-    private static List<Scenario> throughput() {
-        return List.of(
-                new Throughput(
-                        "put",
-                        "h2load, 10 connections × 100 streams, puts of 256 bytes to one key",
-                        WARM_UP,
-                        500_000,
-                        true,
-                        (_, _) -> new H2Load(PUT, 10, 100)),
-                new Throughput(
-                        "get",
-                        "h2load, 10 × 100, linearizable gets of one key of 256 bytes",
-                        WARM_UP,
-                        500_000,
-                        false,
-                        (_, _) -> new H2Load(GET, 10, 100)));
+        return Stream.concat(etcdBenchmark().stream(), others().stream()).toList();
     }
 
     private static List<Scenario> etcdBenchmark() {
@@ -74,7 +48,6 @@ public final class Scenarios {
     private static List<Scenario> others() {
         return List.of(
                 new MillionKeys(),
-                new Lists(),
                 new ClusterStart(),
                 new Disks(),
                 new KubernetesLoad(),
