@@ -153,15 +153,14 @@ public final class KvExecutor {
                 && !RequestCheck.filtered(request);
         ResponseBody single = plainGet ? get(state, request) : null;
         if (single != null) return Outcome.Done.read(view.revision(), single);
-        return answer(
-                state,
-                view.revision(),
-                List.of(new RangeBody.Part(Bytes.EMPTY, RangeRead.of(state, request))),
-                Bytes.EMPTY);
+        List<RangeBody.Part> parts = List.of(new RangeBody.Part(Bytes.EMPTY, RangeRead.of(state, request)));
+        Outcome.Done done = answer(state, view.revision(), parts, Bytes.EMPTY);
+        if (plainGet && done.body() instanceof RangeBody large) large.loadFirst();
+        return done;
     }
 
     /** Builds a small response immediately and a large one as the client consumes it. */
-    static Outcome answer(ViewReads state, long revision, List<RangeBody.Part> parts, Bytes tail) {
+    static Outcome.Done answer(ViewReads state, long revision, List<RangeBody.Part> parts, Bytes tail) {
         long length = tail.length();
         for (RangeBody.Part part : parts) length += part.lengthBytes();
         if (length > state.view().limits().wholeBytes()) {

@@ -76,6 +76,17 @@ public final class RangeBody implements ResponseBody {
         }
     }
 
+    /** Loads the first value now, so that damage to it is met before the response has begun. Closes the body if so. */
+    void loadFirst() {
+        try {
+            advance(); // to the first range, whose head is empty
+            advance();
+        } catch (RuntimeException failed) {
+            close();
+            throw failed;
+        }
+    }
+
     /** Whether the body has been fully read or abandoned. */
     public boolean closed() {
         return closed;

@@ -162,6 +162,19 @@ class FlippedBitTest {
     }
 
     @Test
+    void aLargeDamagedValueIsNamedBeforeItsResponseBegins() throws IOException {
+        start(1, 1, new SplittableRandom(1));
+        script.put(victim, "large", "the value of large" + "-".repeat(100_000));
+        script.run(5 * SECOND);
+        flipValueOf("large");
+
+        assertThat(script.ask(victim, Rpc.range(), rangeOf("large", "").build()))
+                .isInstanceOfSatisfying(
+                        Answer.Failed.class,
+                        failed -> assertThat(failed.status().code()).isEqualTo(Code.DATA_LOSS));
+    }
+
+    @Test
     void theScrubFindsWhatNobodyReads() throws IOException {
         start(1, 1, new SplittableRandom(1));
         flipValueOf("marked");
