@@ -344,7 +344,11 @@ final class Simulation implements Cluster.Owner {
         world.note("started host " + life.host().number());
         situations.started(life);
         starting.add(life);
-        if (cluster.belongs(life)) timeline.look(life);
+        Runnable look = () -> {
+            if (cluster.belongs(life)) timeline.look(life);
+        };
+        look.run();
+        life.afterEachRequest(look);
         if (!judges(life)) return;
         faults.started(life.host());
         timeline.steps().started(life);

@@ -3,8 +3,15 @@ package io.binnacle.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.Message;
+import io.binnacle.api.etcdserverpb.AuthDisableRequest;
 import io.binnacle.api.etcdserverpb.AuthEnableRequest;
+import io.binnacle.api.etcdserverpb.AuthUserChangePasswordRequest;
+import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
+import io.binnacle.api.etcdserverpb.AuthenticateRequest;
+import io.binnacle.api.etcdserverpb.AuthenticateResponse;
 import io.binnacle.api.etcdserverpb.PutResponse;
+import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.leasepb.Lease;
 import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
@@ -18,17 +25,22 @@ import io.binnacle.sim.client.Access;
 import io.binnacle.sim.client.Insistent;
 import io.binnacle.sim.client.Operation;
 import io.binnacle.sim.world.Host;
+import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.Violation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** The checks that need a running cluster find what is wrong with it. */
 class ClusterChecksTest {
 
+    private static final Message PUT = ApiCalls.putOf("k", "v");
+    private static final Status DENIED = new Status(Code.PERMISSION_DENIED, "etcdserver: permission denied");
+
+    private final RightsCheck rights = new RightsCheck();
     private final Script script = new Script(1, 3, 10_000);
 
     private final Host host = script.follower();
@@ -36,6 +48,7 @@ class ClusterChecksTest {
     ClusterChecksTest() {
         script.puts(script.leader(), "k", 20);
         script.compact(script.leader(), 10);
+        for (String name : List.of("root", "ann")) script.core.addUser(name);
         rest();
     }
 
@@ -84,24 +97,87 @@ class ClusterChecksTest {
         assertThatThrownBy(() -> files.look(Check.present(host.life()))).hasMessageContaining("which led to");
     }
 
+    /** Restarts the follower, and shows it to the check of rights as a simulation does. */
+    private void follow() {
+        script.restart(host, false);
+        Life life = Check.present(host.life());
+        life.afterEachRequest(() -> rights.look(life, script.world.now()));
+        script.awaitReady();
+        look();
+    }
+
+    private void look() {
+        script.run(Script.SECOND);
+        rights.look(Check.present(host.life()), script.world.now());
+        script.run(Script.MILLI);
+    }
+
+    private Operation begin(Message request) {
+        return new Operation(1, request, script.world.now());
+    }
+
+    private Set<Message> judge(@Nullable Operation login, Operation call) {
+        return rights.check(new KvHistory(), List.of(), List.of(new Access(host.number(), "ann", login, call)));
+    }
+
+    private Operation refused(Message request, Status why) {
+        Operation call = begin(request);
+        look();
+        call.failed(why, script.world.now());
+        return call;
+    }
+
     @Test
     void aCallIsJudgedByThePermissionsOfItsTime() {
-        RightsCheck rights = new RightsCheck();
-        for (String name : List.of("root", "ann")) script.core.addUser(name);
-        rights.look(1, script.member(script.leader()).published().auth(), 1, 1);
+        follow();
+        Operation early = begin(PUT);
+        Operation denied = refused(PUT, DENIED);
+        script.run(Script.MILLI);
         script.core.commit(AuthEnableRequest.newBuilder());
-        rights.look(1, script.member(script.leader()).published().auth(), 1, 10);
-        Operation put = new Operation(1, ApiCalls.putOf("k", "v"), 11);
-        Operation early = new Operation(1, ApiCalls.putOf("k", "v"), 2);
-        Function<Operation, Set<?>> judge =
-                call -> rights.check(new KvHistory(), List.of(), List.of(new Access(1, "ann", null, call)));
+        look();
+        Operation put = begin(PUT);
 
-        assertThat(judge.apply(early)).isEmpty();
-        assertThat(judge.apply(put)).as("it cannot have taken effect").hasSize(1);
-        put.done(PutResponse.getDefaultInstance(), 12);
-        assertThatThrownBy(() -> judge.apply(put)).hasMessageContaining("fits none");
-        early.failed(new Status(Code.PERMISSION_DENIED, "etcdserver: permission denied"), 3);
-        assertThatThrownBy(() -> judge.apply(early)).hasMessageContaining("fits none");
+        assertThat(judge(null, early)).isEmpty();
+        assertThat(judge(null, put)).as("it cannot have taken effect").hasSize(1);
+        put.done(PutResponse.getDefaultInstance(), script.world.now() + 1);
+        assertThatThrownBy(() -> judge(null, put)).hasMessageContaining("fits none");
+        assertThatThrownBy(() -> judge(null, denied)).hasMessageContaining("fits none");
+    }
+
+    @Test
+    void aStateOfRightsWithinABatchExplainsACall() {
+        follow();
+        Operation put = begin(PUT);
+        script.isolate(host, true); // so that it gets both in one batch
+        for (var change : List.of(AuthEnableRequest.newBuilder(), AuthDisableRequest.newBuilder()))
+            script.core.propose(script.leader(), change);
+        look();
+        script.isolate(host, false);
+        look();
+        put.failed(DENIED, script.world.now());
+
+        assertThat(script.published(host).auth().enabled()).isFalse();
+        assertThat(judge(null, put)).isEmpty();
+    }
+
+    @Test
+    void aTokenAndItsWatchersEndOnlyForAReason() {
+        follow();
+        script.core.commit(AuthUserGrantRoleRequest.newBuilder().setUser("ann").setRole("root"));
+        script.core.commit(AuthEnableRequest.newBuilder());
+        look();
+        Operation login = begin(AuthenticateRequest.getDefaultInstance());
+        login.done(AuthenticateResponse.getDefaultInstance(), script.world.now() + 1);
+        Status invalid = new Status(Code.UNAUTHENTICATED, "etcdserver: invalid auth token");
+        var watch = WatchCreateRequest.getDefaultInstance();
+
+        assertThatThrownBy(() -> judge(login, refused(PUT, invalid))).hasMessageContaining("fits none");
+        follow();
+        assertThat(judge(login, refused(PUT, invalid))).isEmpty();
+        assertThatThrownBy(() -> judge(login, refused(watch, DENIED))).hasMessageContaining("fits none");
+        var change = AuthUserChangePasswordRequest.newBuilder().setName("ann").setHashedPassword("YW5vdGhlcg==");
+        script.core.commit(change);
+        assertThat(judge(login, refused(watch, DENIED))).isEmpty();
     }
 
     @Test

@@ -233,7 +233,7 @@ class FlippedBitTest {
         script.run(5 * SECOND); // the files have it all, guard.json too
         victim = script.hosts.get(random.nextInt(members));
         script.world.corrupt(); // a member that repairs itself refuses with DATA_LOSS
-        victim.rotten = true;
+        victim.rottenUntilNanos = Long.MAX_VALUE;
         script.damaged.add(victim);
     }
 

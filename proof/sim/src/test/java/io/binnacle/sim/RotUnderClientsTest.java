@@ -73,7 +73,7 @@ class RotUnderClientsTest {
         // They leave the last leaf, whose damage the next commit would find before any client.
         for (int put = 0; put < 4; put++) workload.put(putOf("!filler", "x".repeat(3_000)), _ -> {});
         script.run(SECOND);
-        victim.rotten = true;
+        victim.rottenUntilNanos = Long.MAX_VALUE;
         script.damaged.add(victim);
         for (MatchResult value : values(victim).toList()) {
             if (older.contains(value.group())) victim.disk().flipBit(Host.DATABASE, value.start(), 1);

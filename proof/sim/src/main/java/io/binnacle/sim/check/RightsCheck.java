@@ -11,6 +11,8 @@ import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.base.Check;
+import io.binnacle.member.replication.applyloop.Published;
+import io.binnacle.member.replication.snapshots.Replica;
 import io.binnacle.member.state.commands.AuthView;
 import io.binnacle.sim.check.RightsModel.Asked;
 import io.binnacle.sim.check.RightsModel.Fact;
@@ -18,6 +20,7 @@ import io.binnacle.sim.client.Access;
 import io.binnacle.sim.client.Operation;
 import io.binnacle.sim.client.Records;
 import io.binnacle.sim.client.Requests;
+import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.Violation;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,22 +35,29 @@ import java.util.function.BiPredicate;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.security.crypto.bcrypt.BCrypt;
 
 /**
  * Checks that users and roles decide each call as the model does, in some state that they had during the call. The
- * states are those that members have published, and each accepted change must lead from one to the next.
+ * states are those after each entry, and each accepted change must lead from one to the next.
  */
 public final class RightsCheck {
 
-    /** A state, and the time and the revision of the keys at which a member first had it. */
+    /** A member waits longer than this for the entry of a token, before it calls the token invalid. */
+    private static final long TOKEN_WAIT_NANOS = 5_000_000_000L;
+
+    /** A state, when a member first reached it, and the revision of the keys then. */
     private record Seen(AuthView view, RightsModel model, long nanos, long revision) {}
+
+    /** What a host has published. Its replica is another after each start and each snapshot. */
+    private record Had(long order, Replica replica) {}
 
     /** By {@link #order}. */
     private final TreeMap<Long, Seen> states = new TreeMap<>();
 
     /** Each host's states, by the time from which it had them. */
-    private final Map<Integer, TreeMap<Long, Long>> ofHosts = new HashMap<>();
+    private final Map<Integer, TreeMap<Long, Had>> ofHosts = new HashMap<>();
 
     private List<KvCheck.LeaseEnd> leaseEnds = List.of();
     private final Map<ByteString, String> passwords = new HashMap<>();
@@ -57,13 +67,17 @@ public final class RightsCheck {
         return 2 * view.revision() + (view.enabled() ? 1 : 0);
     }
 
-    /** Sees what a member has published. */
-    public void look(int host, AuthView view, long revision, long nanos) {
-        long order = order(view);
-        TreeMap<Long, Long> its = ofHosts.computeIfAbsent(host, _ -> new TreeMap<>());
-        if (!its.isEmpty() && its.lastEntry().getValue() == order) return;
-        its.put(nanos, order);
-        states.computeIfAbsent(order, _ -> new Seen(view, model(view), nanos, revision));
+    /** Sees a member after each turn, and after each entry, since it publishes only the last state of a batch. */
+    public void look(Life life, long nanos) {
+        Published now = life.member().published();
+        Replica replica = now.replica();
+        AuthView view = replica.auth().view();
+        states.computeIfAbsent(
+                order(view),
+                _ -> new Seen(view, model(view), nanos, replica.store().revision()));
+        Had had = new Had(order(now.auth()), replica);
+        TreeMap<Long, Had> its = ofHosts.computeIfAbsent(life.host().number(), _ -> new TreeMap<>());
+        if (its.isEmpty() || !its.lastEntry().getValue().equals(had)) its.put(nanos, had);
     }
 
     private RightsModel model(AuthView view) {
@@ -100,7 +114,9 @@ public final class RightsCheck {
                 throw new Violation(
                         "rights",
                         KvCheck.text(access + " fits none of "
-                                + during.stream().map(Seen::model).toList()));
+                                + during.stream()
+                                        .map(seen -> seen.model.sorted())
+                                        .toList()));
             forbidden.add(call.request());
         }
         return forbidden;
@@ -111,16 +127,15 @@ public final class RightsCheck {
         Asked asked = RightsModel.name(call.request()).startsWith("Auth") ? Asked.of(call.request()) : null;
         if (call.outcome() == Operation.Outcome.REFUSED) {
             String why = Check.present(call.status()).message();
+            if (why.endsWith("auth token")) return mayEndToken(access) || mayLackToken(access);
             boolean denied = why.endsWith("permission denied");
-            boolean byState = asked != null && !why.matches(".*(is old|learner|auth token)");
-            // A member may have lost a token, and then it ends the watchers that began before auth was enabled.
-            boolean mayHaveLost = access.login() != null && call.request() instanceof WatchCreateRequest;
-            if (!(denied || byState) || mayHaveLost) return true;
+            boolean byState = asked != null && !why.matches(".*(is old|learner)");
+            if (!(denied || byState) || (call.request() instanceof WatchCreateRequest && mayEndToken(access)))
+                return true;
             if (during.stream().anyMatch(seen -> !permits(seen.model, access, history, false))) return true;
             return !denied && during.stream().anyMatch(seen -> !seen.model.accepts(Check.present(asked)));
         }
-        List<Seen> atHost = during(access, false);
-        if (!atHost.isEmpty() && atHost.stream().noneMatch(seen -> keepsToken(seen, access))) return false;
+        if (during(access, false).stream().noneMatch(seen -> keepsToken(seen, access))) return false;
         for (int at = 0; at < during.size(); at++) {
             RightsModel model = during.get(at).model;
             RightsModel next = during.get(Math.min(at + 1, during.size() - 1)).model;
@@ -134,11 +149,11 @@ public final class RightsCheck {
 
     /**
      * The states from the one that a call's host had at its beginning, or that any host had if it is {@code
-     * linearizable}. Empty if all members have skipped one of them.
+     * linearizable}.
      */
     private List<Seen> during(Access access, boolean linearizable) {
         Operation call = access.operation();
-        var atHost = ofHosts.getOrDefault(access.host(), new TreeMap<>()).lowerEntry(call.calledNanos());
+        Had atHost = had(access.host(), call.calledNanos());
         // What a caller has read or written at a revision comes after the states from before that revision.
         long revision = linearizable
                         && call.streamedFrom() == 0
@@ -148,18 +163,44 @@ public final class RightsCheck {
         if (call.response() instanceof WatchResponse watch && watch.getEventsCount() > 0)
             revision = watch.getEventsList().getLast().getKv().getModRevision();
         List<Seen> during = new ArrayList<>();
-        boolean skipped = false;
         long endNanos = call.outcome() == Operation.Outcome.UNKNOWN ? Long.MAX_VALUE : call.returnedNanos();
-        for (Seen seen : states.tailMap(atHost == null ? 0 : atHost.getValue()).values()) {
+        for (Seen seen : states.tailMap(atHost == null ? 0 : atHost.order()).values()) {
             if (seen.revision() < revision || (linearizable && seen.nanos() < call.calledNanos())) during.clear();
             if (!during.isEmpty() && seen.nanos() > endNanos) break;
-            Seen before = during.isEmpty() ? seen : during.getLast();
-            long steps = order(seen.view) - order(before.view);
-            boolean mayBeOffAndOn = steps == 2 && seen.model.isOn() && before.model.equals(seen.model);
-            skipped = !during.isEmpty() && (skipped || steps > 2 || mayBeOffAndOn);
             during.add(seen);
         }
-        return skipped ? List.of() : during;
+        return during;
+    }
+
+    private List<Seen> during(Operation login) {
+        return during(new Access(0, "", null, login), true);
+    }
+
+    private @Nullable Had had(int host, long beforeNanos) {
+        var entry = ofHosts.getOrDefault(host, new TreeMap<>()).lowerEntry(beforeNanos);
+        return entry == null ? null : entry.getValue();
+    }
+
+    /** Whether auth was off, or the caller's password has changed, in a state from its login to the end of its call. */
+    private boolean mayEndToken(Access access) {
+        if (access.login() == null) return false;
+        List<Seen> ends = new ArrayList<>(during(access, false));
+        ends.addAll(during(access.login()));
+        var orders = ends.stream().mapToLong(seen -> order(seen.view)).summaryStatistics();
+        return states.subMap(orders.getMin(), true, orders.getMax(), true).values().stream()
+                .anyMatch(
+                        seen -> !seen.model.isOn() || !password(seen, access).equals(password(ends.getLast(), access)));
+    }
+
+    /** Tokens live in memory, so a member has only those of the logins that it has applied itself. */
+    private boolean mayLackToken(Access access) {
+        if (access.login() == null) return false;
+        Operation call = access.operation();
+        Had atLogin = had(access.host(), access.login().calledNanos());
+        Had atEnd = Check.present(had(access.host(), call.returnedNanos()));
+        return atLogin == null
+                || !atLogin.replica().equals(atEnd.replica())
+                || call.returnedNanos() - call.calledNanos() > TOKEN_WAIT_NANOS;
     }
 
     private static boolean isLocal(Message request) {
@@ -171,9 +212,8 @@ public final class RightsCheck {
     private boolean keepsToken(Seen seen, Access access) {
         boolean logsIn = RightsModel.name(access.operation().request()).equals("Authenticate");
         if (access.login() == null || logsIn || !seen.model().isOn()) return true;
-        List<Seen> then = during(new Access(0, "", null, access.login()), true);
-        return then.isEmpty()
-                || then.stream().anyMatch(each -> password(each, access).equals(password(seen, access)));
+        return during(access.login()).stream()
+                .anyMatch(each -> password(each, access).equals(password(seen, access)));
     }
 
     private static ByteString password(Seen seen, Access access) {

@@ -62,6 +62,11 @@ record RightsModel(Set<RightsModel.Fact> facts) {
         return request.getDescriptorForType().getName().replace("Request", "");
     }
 
+    /** For messages, which enter the trace. The hash of a permission differs between processes. */
+    List<String> sorted() {
+        return facts.stream().map(Fact::toString).sorted().toList();
+    }
+
     boolean isOn() {
         return facts.contains(ENABLED);
     }

@@ -1,7 +1,6 @@
 package io.binnacle.sim.check;
 
 import io.binnacle.api.etcdserverpb.CompactionRequest;
-import io.binnacle.member.replication.applyloop.Published;
 import io.binnacle.member.replication.cluster.CompactionPolicy;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.sim.client.LeaseFact;
@@ -78,10 +77,9 @@ public final class Timeline {
 
     /** Sees a member's revisions. */
     public void look(Life life) {
-        Published now = life.member().published();
-        revision = Math.max(revision, now.kv().revision());
+        revision = Math.max(revision, life.member().published().kv().revision());
         retention.look(life);
-        rights.look(life.host().number(), now.auth(), now.kv().revision(), world.now());
+        rights.look(life, world.now());
     }
 
     /** Sees the changes that a member has applied. */

@@ -56,6 +56,7 @@ final class Endings {
 
     /** Checks the final status that a host returned for a call. */
     static void judge(World world, Host host, String path, Status status) {
+        boolean rotten = world.now() < host.rottenUntilNanos;
         boolean sound = switch (status.code()) {
             case OK, UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED -> true;
             case INVALID_ARGUMENT, NOT_FOUND, OUT_OF_RANGE, RESOURCE_EXHAUSTED, FAILED_PRECONDITION ->
@@ -71,8 +72,8 @@ final class Endings {
                         || (path.equals(SNAPSHOT) && status.message().equals(CROWDED_OUT))
                         || (path.endsWith("/Authenticate") && status.message().endsWith("no password user"))
                         || path.startsWith("/v3"); // locks and elections use this code for every error
-            case INTERNAL -> status.message().equals(OVERTAKEN) || host.rotten;
-            case DATA_LOSS -> world.isCorrupted() || host.rotten;
+            case INTERNAL -> status.message().equals(OVERTAKEN) || rotten;
+            case DATA_LOSS -> world.isCorrupted() || rotten;
             case UNIMPLEMENTED -> path.endsWith("/RangeStream");
             case ALREADY_EXISTS, PERMISSION_DENIED, ABORTED, UNAUTHENTICATED -> false;
         };

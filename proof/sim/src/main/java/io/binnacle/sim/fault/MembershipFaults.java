@@ -124,11 +124,16 @@ final class MembershipFaults {
         if (!host.repairs() || !DatabaseDamage.serves(host) || faults.operating() || !mayReplace()) return false;
         boolean running = random.nextBoolean();
         if (!(running || faults.kill(host, false)) || !DatabaseDamage.page(host, random)) return false;
-        host.rotten |= running;
+        if (running) host.rottenUntilNanos = Long.MAX_VALUE;
         Runnable done = begin(Procedure.CHANGE);
         world.after(running ? random.nextLong(3 * SECOND) : 0, () -> {
             if (running) faults.kill(host, false); // its start finds the page, if no request has
-            world.await(() -> DatabaseDamage.serves(host), done);
+            world.await(() -> DatabaseDamage.serves(host), () -> {
+                host.flipped = !DatabaseDamage.faults(host.disk(), _ -> {}).isEmpty();
+                // A slow client has yet to read the last answers of the damaged process.
+                if (running && !host.flipped) host.rottenUntilNanos = world.now() + SECOND;
+                done.run();
+            });
         });
         return true;
     }

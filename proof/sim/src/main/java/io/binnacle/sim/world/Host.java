@@ -67,11 +67,11 @@ public final class Host {
     /** Whether later processes run etcd's check of all keys. */
     public boolean checksKeys = true;
 
-    /** Whether a fault has ever damaged a page of its database. */
+    /** Whether a fault has damaged a page of its database, that has not been repaired yet. */
     public boolean flipped;
 
-    /** Whether a page has been damaged under its member, so that a request may have failed with an internal error. */
-    public boolean rotten;
+    /** Until when its clients may hear of an internal error, since a page has been damaged under its member. */
+    public long rottenUntilNanos;
 
     /** Whether later processes run etcd's check of compactions. */
     public boolean checksCompactions = true;

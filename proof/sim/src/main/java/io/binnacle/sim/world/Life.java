@@ -1,5 +1,6 @@
 package io.binnacle.sim.world;
 
+import io.binnacle.api.kv.RaftRequest;
 import io.binnacle.backend.BackendConfig;
 import io.binnacle.base.Check;
 import io.binnacle.base.Code;
@@ -16,6 +17,9 @@ import io.binnacle.member.replication.world.MemberListener;
 import io.binnacle.member.replication.world.MemberThread;
 import io.binnacle.member.replication.world.MemberWorld;
 import io.binnacle.member.safety.guard.AmnesiaGuard;
+import io.binnacle.member.state.commands.Completion;
+import io.binnacle.member.state.commands.EntryObserver;
+import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.member.state.commands.SemVer;
 import io.binnacle.member.state.config.MemberSetup;
 import io.binnacle.member.state.credentials.TokenScheme;
@@ -291,6 +295,16 @@ public final class Life implements PeerPort {
             Seat seat = threads.get(thread);
             if (seat != null) seat.wake();
         };
+    }
+
+    /** Runs a task whenever an entry's request has been applied, and not yet published. Call before it begins. */
+    public void afterEachRequest(Runnable task) {
+        member.applying().observe(new EntryObserver() {
+            @Override
+            public void applied(RaftRequest request, Outcome outcome, @Nullable Completion caller) {
+                task.run();
+            }
+        });
     }
 
     /** All agents in this process. */

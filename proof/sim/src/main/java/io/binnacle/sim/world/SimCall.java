@@ -326,7 +326,7 @@ final class SimCall implements Call {
     @Override
     public void finish(Status status, Metadata trailers) {
         onLoop();
-        boolean damaged = world.isCorrupted() || life.host().rotten;
+        boolean damaged = world.isCorrupted() || world.now() < life.host().rottenUntilNanos;
         if (NEVER.contains(status.code()) && !(status.code() == Code.DATA_LOSS && damaged)) {
             throw new Violation("answers", path() + " ended with " + status);
         }
