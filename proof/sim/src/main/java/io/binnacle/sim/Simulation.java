@@ -69,7 +69,6 @@ final class Simulation implements Cluster.Owner {
     private static final long PATIENCE_NANOS = 4 * SECOND;
     private static final long STEP_NANOS = SECOND / 10;
 
-    private final long seed;
     private final int founders;
     private final boolean lean;
     private final boolean endToEnd;
@@ -105,7 +104,6 @@ final class Simulation implements Cluster.Owner {
      * endToEnd}, only client-visible behavior is checked. Events are printed to {@code out} unless it is null.
      */
     Simulation(long seed, int seconds, int members, boolean endToEnd, @Nullable PrintStream out) {
-        this.seed = seed;
         this.lean = Seeds.isLean(seed);
         this.endToEnd = endToEnd;
         this.judgesFiles = !endToEnd;
@@ -141,7 +139,7 @@ final class Simulation implements Cluster.Owner {
         }
         if (violation != null) world.note(String.valueOf(violation.getMessage()));
         return new Report(
-                seed,
+                world.seed(),
                 founders,
                 world.trace().hash(),
                 world.trace().events(),
@@ -351,7 +349,7 @@ final class Simulation implements Cluster.Owner {
         life.afterEachRequest(look);
         if (!judges(life)) return;
         faults.started(life.host());
-        timeline.steps().started(life);
+        timeline.steps.started(life);
     }
 
     @Override
@@ -372,20 +370,20 @@ final class Simulation implements Cluster.Owner {
         if (!cluster.belongs(life)) return;
         timeline.changed(batches);
         if (audit != null) audit.changed(life, batches);
-        if (!endToEnd) timeline.invariants().changed(life, batches);
+        if (!endToEnd) timeline.invariants.changed(life, batches);
     }
 
     @Override
     public void sent(Life life, Message message) {
         faults.sent(life, message);
         situations.sent(life, message);
-        if (judges(life)) timeline.steps().sent(life, message, world.now());
+        if (judges(life)) timeline.steps.sent(life, message, world.now());
     }
 
     @Override
     public void received(Life life, Message message) {
         situations.received(life, message);
-        if (judges(life)) timeline.steps().received(life, message, world.now());
+        if (judges(life)) timeline.steps.received(life, message, world.now());
     }
 
     @Override
@@ -403,8 +401,8 @@ final class Simulation implements Cluster.Owner {
         situations.turned(life);
         if (!cluster.belongs(life)) return;
         timeline.look(life);
-        if (!endToEnd) timeline.steps().turned(life);
-        if (judgesFiles && !world.isCorrupted()) timeline.files().look(life);
+        if (!endToEnd) timeline.steps.turned(life);
+        if (judgesFiles && !world.isCorrupted()) timeline.files.look(life);
         if (life.member().health().isReady() && starting.remove(life)) workload.visit(life.host());
         if (life.member().autopilot().count(Action.DISARM) > 0)
             workload.records().spaces.doubt();
@@ -412,7 +410,7 @@ final class Simulation implements Cluster.Owner {
         boolean drops = life.bounds.member().raft().uncommittedBytesMax() != RaftLimits.UNLIMITED;
         if (faults.operating() || (drops && life.host() == cluster.leader()))
             steadyNanos = Math.max(steadyNanos, world.now());
-        if (!timeline.invariants().look(life, !endToEnd)) return;
+        if (!timeline.invariants.look(life, !endToEnd)) return;
         situations.note(Situation.NEW_LEADER, life, leaderChanges++ > 0);
         situations.note(
                 Situation.ELECTION_WITHOUT_PRE_VOTE,
@@ -430,7 +428,7 @@ final class Simulation implements Cluster.Owner {
     @Override
     public void died(Life life, Throwable why) {
         world.note("host " + life.host().number() + " died: " + why);
-        timeline.invariants().forget(life);
+        timeline.invariants.forget(life);
         situations.died(life, why);
         if (!faults.died(life, why) && !endToEnd) {
             throw new Violation(

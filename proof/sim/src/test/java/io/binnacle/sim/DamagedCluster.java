@@ -27,19 +27,20 @@ final class DamagedCluster {
     static final Path FETCHED = Path.of("/d/data/member/snap/db.fetched");
     static final Path KEPT = Path.of("/d/data/member/snap/db.damaged");
 
+    /** Prepares a host that repairs itself, with etcd's hash checks off, as they are by default. */
+    static final Consumer<Host> REPAIRING = host -> {
+        host.autopilot = new AutopilotSettings(Mode.SELF, Script.SECOND);
+        host.raisesAlarms(false);
+    };
+
     final Script script;
 
-    /** Starts a cluster with etcd's hash checks off, as they are by default. */
     DamagedCluster(long seed, int members, long snapshotCount) {
         this(seed, members, snapshotCount, host -> {});
     }
 
     DamagedCluster(long seed, int members, long snapshotCount, Consumer<Host> more) {
-        script = new Script(seed, members, snapshotCount, host -> {
-            host.autopilot = new AutopilotSettings(Mode.SELF, Script.SECOND);
-            host.raisesAlarms(false);
-            more.accept(host);
-        });
+        script = new Script(seed, members, snapshotCount, REPAIRING.andThen(more));
         for (int key = 0; key < KEYS; key++) script.put(script.leader(), "k" + key, VALUE);
         script.run(Script.SECOND); // the files have them
     }

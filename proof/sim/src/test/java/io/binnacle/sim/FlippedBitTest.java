@@ -22,8 +22,6 @@ import io.binnacle.base.Seed;
 import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.member.replication.startup.StartError;
-import io.binnacle.member.state.actions.AutopilotSettings;
-import io.binnacle.member.state.actions.Mode;
 import io.binnacle.member.state.health.DamagedPage;
 import io.binnacle.sim.client.Answer;
 import io.binnacle.sim.client.Backup;
@@ -214,8 +212,7 @@ class FlippedBitTest {
     /** Fills a store with history, overflow pages, a lease, a role and a compaction. */
     private void start(long seed, int members, SplittableRandom random) {
         script = new Script(seed, members, SNAPSHOT_COUNT, host -> {
-            host.autopilot = new AutopilotSettings(Mode.SELF, SECOND);
-            host.raisesAlarms(false);
+            DamagedCluster.REPAIRING.accept(host);
             host.logConfig = new WalConfig(32 << 10, 4 << 10); // several segments
         });
         Host leader = script.leader();

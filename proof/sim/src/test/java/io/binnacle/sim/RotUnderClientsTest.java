@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.binnacle.base.Seed;
-import io.binnacle.member.state.actions.AutopilotSettings;
-import io.binnacle.member.state.actions.Mode;
 import io.binnacle.sim.check.AutopilotCheck;
 import io.binnacle.sim.check.Timeline;
 import io.binnacle.sim.client.Addresses;
@@ -58,10 +56,7 @@ class RotUnderClientsTest {
 
     /** Returns whether the member has repaired itself. */
     private static boolean run(long seed) throws IOException {
-        Script script = new Script(seed, 3, 10_000, host -> {
-            host.autopilot = new AutopilotSettings(Mode.SELF, SECOND);
-            host.raisesAlarms(false);
-        });
+        Script script = new Script(seed, 3, 10_000, DamagedCluster.REPAIRING);
         script.actAs(User.ROOT); // some workloads switch logins on
         Workload workload = new Workload(script.world, new Everybody(script), true, null);
         Timeline timeline = new Timeline(script.world, workload, new AutopilotCheck(Set.of(), false), false);

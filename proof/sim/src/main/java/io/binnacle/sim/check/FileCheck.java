@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -31,12 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FileCheck {
 
-    private static final class Seen {
-        long index;
-        long fileStates = -1;
-    }
-
-    private final Map<Life, Seen> lives = new HashMap<>();
+    /** How many states each process had committed when its file was last read. */
+    private final Map<Life, Long> judged = new HashMap<>();
 
     /** What both a member's memory and its file can tell, by the entry that led to it. */
     private final Map<Long, List<Object>> byIndex = new HashMap<>();
@@ -47,17 +44,12 @@ public final class FileCheck {
     /** Inspects a member after a turn. */
     public void look(Life life) {
         if (life.member().health().standsIn() || life.host().flipped) return;
-        Seen seen = lives.computeIfAbsent(life, _ -> new Seen());
         Published now = life.member().published();
         Backend backend = life.member().database().backend();
         // A replay has the state of a later entry. The founders' entries are those of other clusters too.
         boolean replays = now.appliedIndex() < backend.consistentIndex();
-        if (now.appliedIndex() != seen.index && !replays && now.appliedTerm() > 1) {
-            seen.index = now.appliedIndex();
-            byIndex.computeIfAbsent(seen.index, _ -> inMemory(now));
-        }
-        if (backend.fileStates() == seen.fileStates) return;
-        seen.fileStates = backend.fileStates();
+        if (!replays && now.appliedTerm() > 1) byIndex.computeIfAbsent(now.appliedIndex(), _ -> inMemory(now));
+        if (Objects.equals(judged.put(life, backend.fileStates()), backend.fileStates())) return;
 
         List<String> faults = DatabaseDamage.faults(life.host().disk(), state -> judge(life, state));
         if (!faults.isEmpty()) throw violation(life, "is damaged: " + faults);

@@ -69,9 +69,10 @@ public final class KvCheck {
      * @throws Violation if the operations are not linearizable
      */
     public static Findings check(KvHistory history, long inherited, List<Operation> operations, long[] watchedNanos) {
-        KvCheck check = new KvCheck(history, operations, Arrays.copyOf(watchedNanos, (int) history.revision() + 1));
-        for (Operation operation : operations) {
-            if (operation.request() instanceof CompactionRequest) continue;
+        List<Operation> ofKeys = new ArrayList<>(operations);
+        ofKeys.removeIf(each -> each.request() instanceof CompactionRequest);
+        KvCheck check = new KvCheck(history, ofKeys, Arrays.copyOf(watchedNanos, (int) history.revision() + 1));
+        for (Operation operation : ofKeys) {
             switch (operation.outcome()) {
                 case DONE -> check.place(operation);
                 case UNKNOWN -> {
@@ -155,9 +156,7 @@ public final class KvCheck {
     private void realTime() {
         List<Operation> done = new ArrayList<>();
         for (Operation operation : operations) {
-            boolean answered = operation.outcome() == Operation.Outcome.DONE
-                    && !(operation.request() instanceof CompactionRequest);
-            if (!answered) continue;
+            if (operation.outcome() != Operation.Outcome.DONE) continue;
             done.add(operation);
             int revision = (int) Records.revision(operation);
             seenNanos[revision] = Math.min(seenNanos[revision], operation.returnedNanos());
@@ -220,9 +219,7 @@ public final class KvCheck {
     /** Describes a rejected operation that would otherwise explain the revision. */
     private String refused(int revision) {
         for (Operation operation : operations) {
-            if (operation.outcome() != Operation.Outcome.REFUSED || operation.request() instanceof CompactionRequest) {
-                continue;
-            }
+            if (operation.outcome() != Operation.Outcome.REFUSED) continue;
             KvModel.Effect effect = KvModel.judge(operation.request(), history, revision - 1L);
             if (same(effect.events(), history.changes(revision))) return ", which was refused: " + operation;
         }

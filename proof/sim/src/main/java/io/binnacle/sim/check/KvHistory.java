@@ -96,18 +96,18 @@ public final class KvHistory {
     }
 
     /**
-     * All pairs at a revision, by key, valid until the next call. Callers must undo any changes. Fast for a revision
-     * close to the previous call's.
+     * All pairs at a revision, by key, valid until the next call. Callers must restore what they change. Fast for a
+     * revision close to the previous call's.
      */
     NavigableMap<String, KeyValue> look(long revision) {
-        while (lookedAt < revision) set(++lookedAt, lookedAt);
-        while (lookedAt > revision) set(lookedAt, --lookedAt);
+        while (lookedAt < revision) restore(changes(++lookedAt), lookedAt);
+        while (lookedAt > revision) restore(changes(lookedAt), --lookedAt);
         return looked;
     }
 
-    /** Sets the keys changed at one revision to their state at another. */
-    private void set(long changed, long revision) {
-        for (Event event : changes(changed)) {
+    /** Gives the keys of these events, in the state that is looked at, their pairs of a revision. */
+    void restore(List<Event> events, long revision) {
+        for (Event event : events) {
             String key = name(event.getKv().getKey());
             looked.compute(key, (_, _) -> at(key, revision));
         }

@@ -35,13 +35,8 @@ final class KvModel {
     private final long revision;
     private final KvHistory history;
     private final List<Event> events = new ArrayList<>();
-    /** The previous pair of each changed key, in change order. */
-    private final List<Before> before = new ArrayList<>();
-
     private final List<TxnRequest> succeeding = new ArrayList<>();
     private boolean refused;
-
-    private record Before(String key, @Nullable KeyValue pair) {}
 
     private KvModel(KvHistory history, long after) {
         this.state = history.look(after);
@@ -53,12 +48,8 @@ final class KvModel {
     static Effect judge(Message request, KvHistory history, long after) {
         KvModel model = new KvModel(history, after);
         Message response = model.run(request);
-        model.undo();
+        history.restore(model.events, after);
         return model.refused ? new Effect(null, List.of()) : new Effect(response, model.events);
-    }
-
-    private void undo() {
-        for (Before change : before.reversed()) state.compute(change.key(), (_, _) -> change.pair());
     }
 
     /** The request itself, or the reads, puts and deletions in all branches of a transaction. */
@@ -105,10 +96,6 @@ final class KvModel {
                 && ops(txn).allMatch(op -> op.getRequestRange().getSerializable());
     }
 
-    private void set(String key, @Nullable KeyValue pair) {
-        before.add(new Before(key, pair == null ? state.remove(key) : state.put(key, pair)));
-    }
-
     private Message run(Message request) {
         return switch (request) {
             case PutRequest put -> put(put);
@@ -141,7 +128,7 @@ final class KvModel {
                 .setCreateRevision(there == null ? revision : old.getCreateRevision())
                 .setVersion(old.getVersion() + 1)
                 .build();
-        set(key, after);
+        state.put(key, after);
         events.add(Event.newBuilder().setKv(after).build());
         PutResponse.Builder response = PutResponse.newBuilder();
         if (put.getPrevKv() && there != null) response.setPrevKv(there);
@@ -153,7 +140,7 @@ final class KvModel {
         List<KeyValue> found =
                 List.copyOf(within(state, delete.getKey(), delete.getRangeEnd()).values());
         for (KeyValue pair : found) {
-            set(KvHistory.name(pair.getKey()), null);
+            state.remove(KvHistory.name(pair.getKey()));
             Event.Builder event = Event.newBuilder().setType(Event.EventType.DELETE);
             event.getKvBuilder().setKey(pair.getKey()).setModRevision(revision);
             events.add(event.build());

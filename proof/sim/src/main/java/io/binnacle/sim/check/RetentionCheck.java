@@ -66,7 +66,7 @@ final class RetentionCheck {
         CompactionRequest request =
                 CompactionRequest.newBuilder().setRevision(compacted).build();
         long seenNanos = Check.present(firstSeenNanos.ceilingEntry(compacted)).getValue();
-        long allowedNanos = seenNanos + (autopilotCompacts ? 0 : (long) (periodNanos / (1 + Faults.driftMax())));
+        long allowedNanos = seenNanos + (autopilotCompacts ? 0 : (long) (periodNanos / (1 + Faults.DRIFT_MAX)));
         for (Operation operation : records.operations.reversed()) {
             if (!(operation.request() instanceof CompactionRequest asked) || asked.getRevision() != compacted) continue;
             // A member may have chosen the same revision, and then the client is refused.

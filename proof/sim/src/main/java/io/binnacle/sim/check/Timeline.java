@@ -22,15 +22,16 @@ import java.util.function.Consumer;
  */
 public final class Timeline {
 
+    public final Invariants invariants = new Invariants();
+    public final StepChecks steps;
+    public final FileCheck files = new FileCheck();
+
     private final World world;
     private final Workload workload;
     private final AutopilotCheck autopilot;
     private final boolean autopilotCompacts;
     private final Lineage lineage;
     private final RetentionCheck retention;
-    private final Invariants invariants = new Invariants();
-    private final StepChecks steps;
-    private final FileCheck files = new FileCheck();
     private final RightsCheck rights = new RightsCheck();
     /** The newest revision that a member has shown. */
     private long revision = 1;
@@ -48,21 +49,6 @@ public final class Timeline {
         this.lineage = lineage;
         this.retention = new RetentionCheck(world, workload.records(), compacts, lineage.ceiling());
         this.steps = new StepChecks(autopilot);
-    }
-
-    /** The checks of the members' keys and terms. */
-    public Invariants invariants() {
-        return invariants;
-    }
-
-    /** The other checks of each step. */
-    public StepChecks steps() {
-        return steps;
-    }
-
-    /** The check of each committed file. */
-    public FileCheck files() {
-        return files;
     }
 
     /** The members' auto-compaction. */
@@ -108,7 +94,7 @@ public final class Timeline {
      * @param steadyNanos the start of the final period with no faults and the same leader
      */
     public KvHistory end(long steadyNanos, long electionNanos) {
-        return check(true, leases -> LeaseCheck.checkEnds(leases, Faults.driftMax(), steadyNanos, electionNanos));
+        return check(true, leases -> LeaseCheck.checkEnds(leases, Faults.DRIFT_MAX, steadyNanos, electionNanos));
     }
 
     private KvHistory check(boolean whole, Consumer<List<LeaseFact>> moreOfLeases) {
@@ -124,13 +110,13 @@ public final class Timeline {
         if (possible.removeIf(each -> forbidden.contains(each.request())))
             KvCheck.check(history, inherited, possible, watched);
         List<LeaseFact> leases = allOfLeases(records, findings, watched);
-        LeaseCheck.check(leases, Faults.driftMax());
+        LeaseCheck.check(leases, Faults.DRIFT_MAX);
         moreOfLeases.accept(leases);
         LeaseKeys.check(history, records.operations, findings, leases, whole);
         LeaseKeys.checkTold(history, records.leaseKeys);
 
         SpaceCheck.check(records.operations, records.spaces);
-        ClaimCheck.check(history, records.claims, leases, Faults.driftMax());
+        ClaimCheck.check(history, records.claims, leases, Faults.DRIFT_MAX);
         return history;
     }
 

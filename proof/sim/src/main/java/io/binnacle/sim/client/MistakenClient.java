@@ -22,41 +22,26 @@ final class MistakenClient extends Client {
     }
 
     void next() {
-        after(2 * SECOND, () -> {
-            switch (random.nextInt(7)) {
-                case 0 ->
-                    send(
-                            Rpc.memberRemove(),
-                            requests.draw(MemberRemoveRequest.newBuilder()).build(),
-                            _ -> false);
-                case 1 ->
-                    send(
-                            Rpc.memberUpdate(),
-                            requests.draw(MemberUpdateRequest.newBuilder()).build(),
-                            _ -> false);
-                case 2 ->
-                    send(
-                            Rpc.memberPromote(),
-                            requests.draw(MemberPromoteRequest.newBuilder()).build(),
-                            _ -> false);
-                case 3 ->
-                    send(
-                            Rpc.leaseRevoke(),
-                            requests.draw(LeaseRevokeRequest.newBuilder()).build(),
-                            _ -> false);
-                case 4 ->
-                    send(
-                            Rpc.leaseKeepAlive(),
-                            requests.draw(LeaseKeepAliveRequest.newBuilder()).build(),
-                            kept -> kept.getTTL() == 0);
-                case 5 ->
-                    send(
-                            Rpc.leaseTimeToLive(),
-                            requests.draw(LeaseTimeToLiveRequest.newBuilder()).build(),
-                            left -> left.getTTL() == -1);
-                default -> alarm();
-            }
-        });
+        after(2 * SECOND, this::act);
+    }
+
+    private void act() {
+        switch (random.nextInt(7)) {
+            case 0 -> draw(Rpc.memberRemove(), MemberRemoveRequest.newBuilder(), _ -> false);
+            case 1 -> draw(Rpc.memberUpdate(), MemberUpdateRequest.newBuilder(), _ -> false);
+            case 2 -> draw(Rpc.memberPromote(), MemberPromoteRequest.newBuilder(), _ -> false);
+            case 3 -> draw(Rpc.leaseRevoke(), LeaseRevokeRequest.newBuilder(), _ -> false);
+            case 4 -> draw(Rpc.leaseKeepAlive(), LeaseKeepAliveRequest.newBuilder(), kept -> kept.getTTL() == 0);
+            case 5 -> draw(Rpc.leaseTimeToLive(), LeaseTimeToLiveRequest.newBuilder(), left -> left.getTTL() == -1);
+            default -> alarm();
+        }
+    }
+
+    private <T extends Message> void draw(Method<?, T> method, Message.Builder empty, Predicate<T> harmless) {
+        send(
+                new Method<>(method.path(), method.replies(), false),
+                requests.draw(empty).build(),
+                harmless);
     }
 
     private void alarm() {

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Cluster {
 
+    static final int MEMBERS_MAX = 5;
+
     private static final long SECOND = 1_000_000_000L;
     private static final long TIMEOUT_NANOS = 8 * SECOND;
     /** Operators take time to stop the process of a removed member. */

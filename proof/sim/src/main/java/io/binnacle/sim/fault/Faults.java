@@ -29,7 +29,9 @@ public final class Faults {
 
     static final String NO_ANSWER = "could not retrieve cluster information from the given URLs";
 
-    private static final double DRIFT_MAX = 0.04;
+    /** The fraction by which a clock may run fast or slow. */
+    public static final double DRIFT_MAX = 0.04;
+
     private static final long LONG_SYNC_NANOS = 11 * SECOND;
 
     private final World world;
@@ -72,11 +74,6 @@ public final class Faults {
     public static boolean drawsAny(Set<FaultKind> kinds, long seed, int founders, boolean lean) {
         Weather weather = Weather.of(new World(seed, null), founders, lean);
         return !Collections.disjoint(kinds, weather.ofOne()) || !Collections.disjoint(kinds, weather.ofMany());
-    }
-
-    /** The fraction by which a clock may run fast or slow. */
-    public static double driftMax() {
-        return DRIFT_MAX;
     }
 
     /** How often each kind happened. */

@@ -15,7 +15,6 @@ import java.util.function.Consumer;
 final class Incidents {
 
     private static final long SECOND = 1_000_000_000L;
-    private static final int MEMBERS_MAX = 5;
     private static final List<FaultKind> KINDS =
             List.of(FaultKind.SUCCESSOR, FaultKind.NEW_ADDRESS, FaultKind.FORGOTTEN_LEARNER);
 
@@ -40,7 +39,7 @@ final class Incidents {
         boolean changes = kind == FaultKind.REPLACEMENT || kind == FaultKind.RESHAPING;
         if (!changes || !host.rejoins() || random.nextBoolean()) return kind;
         FaultKind other = KINDS.get(random.nextInt(KINDS.size()));
-        return other == FaultKind.FORGOTTEN_LEARNER && cluster.hosts().size() == MEMBERS_MAX ? kind : other;
+        return other == FaultKind.FORGOTTEN_LEARNER && cluster.hosts().size() == Cluster.MEMBERS_MAX ? kind : other;
     }
 
     /** Begins an incident on a host that serves. */
@@ -91,7 +90,7 @@ final class Incidents {
             awaited.run();
             return;
         }
-        boolean stays = cluster.hosts().size() < MEMBERS_MAX && random.nextBoolean();
+        boolean stays = cluster.hosts().size() < Cluster.MEMBERS_MAX && random.nextBoolean();
         world.after(
                 random.nextLong(8 * SECOND),
                 () -> operator.add(true, (learner, id) -> {

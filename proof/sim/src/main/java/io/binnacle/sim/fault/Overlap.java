@@ -14,7 +14,6 @@ import java.util.function.Consumer;
 final class Overlap {
 
     private static final long SECOND = 1_000_000_000L;
-    private static final int MEMBERS_MAX = 5;
 
     private final World world;
     private final Cluster cluster;
@@ -38,7 +37,7 @@ final class Overlap {
         long windowNanos = SECOND >> random.nextInt(12);
         int members = cluster.hosts().size();
         for (int left = 2 + random.nextInt(2); left > 0; left--) {
-            if (members < MEMBERS_MAX && (running.isEmpty() || random.nextBoolean())) {
+            if (members < Cluster.MEMBERS_MAX && (running.isEmpty() || random.nextBoolean())) {
                 members++;
                 after(random.nextLong(windowNanos), this::add);
             } else if (!running.isEmpty()) {

@@ -17,7 +17,6 @@ import java.util.function.Consumer;
 record Reshaping(Cluster cluster, Host host, Consumer<Host> aloneWithLeader, Runnable done) {
 
     private static final long SECOND = 1_000_000_000L;
-    private static final int MEMBERS_MAX = 5;
 
     private enum Kind {
         GROWS,
@@ -33,7 +32,7 @@ record Reshaping(Cluster cluster, Host host, Consumer<Host> aloneWithLeader, Run
         long id = host.member().id();
         int members = cluster.hosts().size();
         List<Kind> kinds = new ArrayList<>(List.of(Kind.LEARNER, Kind.MOVES));
-        if (members < MEMBERS_MAX) kinds.add(Kind.GROWS);
+        if (members < Cluster.MEMBERS_MAX) kinds.add(Kind.GROWS);
         if (members > 1) kinds.add(Kind.SHRINKS);
         Kind kind = kinds.get(random.nextInt(kinds.size()));
         world.note("an operator: " + kind + ", " + members + " members, host " + host.number());

@@ -45,17 +45,22 @@ public record Bounds(
     /** Allows 4 KiB a batch on average, and as much in the inbox. The other limits are those of production. */
     public static MemberLimits limits(StoreLimits store, int logBatches, long applyLag) {
         MemberLimits wide = MemberLimits.DEFAULT;
-        long bytes = logBatches * 4096L;
+        return limits(store, logBatches, applyLag, logBatches * 4096L, wide.catchupBytes(), wide.indexBytes());
+    }
+
+    private static MemberLimits limits(
+            StoreLimits store, int logBatches, long applyLag, long inboxBytes, long catchupBytes, long indexBytes) {
+        MemberLimits wide = MemberLimits.DEFAULT;
         return new MemberLimits(
                 store,
                 wide.raft(),
                 logBatches,
-                bytes,
-                bytes,
-                bytes,
+                logBatches * 4096L,
+                inboxBytes,
+                inboxBytes,
                 applyLag,
-                wide.catchupBytes(),
-                wide.indexBytes(),
+                catchupBytes,
+                indexBytes,
                 wide.turnMessages(),
                 wide.waitingCalls());
     }
@@ -86,19 +91,7 @@ public record Bounds(
 
     /** Wide bounds, but for these three of the member's limits. */
     public static Bounds of(long inboxBytes, long catchupBytes, long indexBytes) {
-        RaftLimits raft = WIDE.member.raft();
-        return WIDE.with(new MemberLimits(
-                StoreLimits.DEFAULT,
-                raft,
-                256,
-                1 << 20,
-                inboxBytes,
-                inboxBytes,
-                5000,
-                catchupBytes,
-                indexBytes,
-                WIDE.member.turnMessages(),
-                WIDE.member.waitingCalls()));
+        return WIDE.with(limits(StoreLimits.DEFAULT, 256, 5000, inboxBytes, catchupBytes, indexBytes));
     }
 
     /** These bounds, with other limits for the member itself. */
