@@ -18,6 +18,7 @@ import io.binnacle.api.mvccpb.Event;
 import io.binnacle.backend.StoreDamage;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.base.Code;
 import io.binnacle.base.Seed;
 import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
