@@ -132,6 +132,23 @@ class KnownLeaseFaultsTest {
         assertThat(script.api.keepAlive(leader, 7)).isZero();
     }
 
+    @Test
+    void aLeaderThatIsBehindWithApplyDoesNotExpireTheNextLeaseOfAnId() throws Exception {
+        Script script = new Script(60, 3, 10_000);
+        Host follower = script.follower();
+        script.api.grant(follower, 7, 2);
+        script.converged();
+        script.core.stall(script.leader(), "apply", 4 * SECOND);
+        script.put(follower, "first", "so that the revocation is in a later batch");
+        script.api.revoke(follower, 7);
+        script.api.grant(follower, 7, 3600);
+        script.put(follower, "leased", "v", 7);
+
+        script.run(8 * SECOND);
+
+        assertThat(script.get(follower, "leased").getCount()).isOne();
+    }
+
     /** Its successor may have granted the lease, and a client gives up a lease that is reported missing. */
     @Test
     void aLeaderThatIsCutOffReportsNoLeaseAsMissing() throws Exception {
