@@ -58,15 +58,19 @@ final class HeapTarget {
 
     /** The free space that the load needs beside these kept objects, and that the memory limit allows. */
     long freeBytes(long keptBytes) {
-        long forLoad = Math.min(rate() * SECONDS_PER_COLLECTION, YOUNG_BYTES_MAX + keptBytes);
-        long wanted = Math.max(forLoad, forIndex());
+        long wanted = Math.max(forLoad(rate(), keptBytes), forIndex());
         long least = Math.max(FREE_BYTES_MIN, keptBytes / 4); // with less, G1 would mark the old objects all the time
         return Math.max(least, Math.min(wanted, heapBytesMax - keptBytes));
     }
 
-    /** The part of that space which the heap grows to provide. The rest it only keeps, if it has grown anyway. */
+    /** The part of that space which the heap grows to provide. What only an earlier burst needed, it merely keeps. */
     long freeBytesMin(long keptBytes) {
-        return Math.min(freeBytes(keptBytes), Math.max(keptBytes * 2 / 3, forIndex()));
+        long forNow = forLoad(rates[Math.floorMod(seconds - 1, rates.length)], keptBytes);
+        return Math.min(freeBytes(keptBytes), Math.max(keptBytes * 2 / 3, Math.max(forNow, forIndex())));
+    }
+
+    private static long forLoad(long rate, long keptBytes) {
+        return Math.min(rate * SECONDS_PER_COLLECTION, YOUNG_BYTES_MAX + keptBytes);
     }
 
     /** Without room for its largest young generation, G1 marks all kept objects at every third collection. */

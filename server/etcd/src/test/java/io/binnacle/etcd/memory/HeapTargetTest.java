@@ -36,6 +36,17 @@ class HeapTargetTest {
     }
 
     @Test
+    void theHeapGrowsForThePresentLoadAndNotForAnEarlierOne() {
+        HeapTarget target = new HeapTarget(1024 * MIB);
+        target.allocated(500 * MIB);
+        assertThat(target.freeBytesMin(45 * MIB)).isEqualTo((128 + 45) * MIB);
+
+        target.allocated(MIB);
+        assertThat(target.freeBytesMin(45 * MIB)).isEqualTo(30 * MIB);
+        assertThat(target.freeBytes(45 * MIB)).isEqualTo((128 + 45) * MIB);
+    }
+
+    @Test
     void aLargeIndexGetsNoRoomBeyondTheLimit() {
         HeapTarget target = new HeapTarget(100 * MIB);
         target.indexed(55 * MIB);
