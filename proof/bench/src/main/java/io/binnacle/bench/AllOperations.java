@@ -67,6 +67,7 @@ record AllOperations(Options options, List<Programs> programs, Path work, PrintS
     private List<List<Cost>> turns(List<Site> sites, Operation operation) throws IOException, InterruptedException {
         List<List<Cost>> costs =
                 Stream.<List<Cost>>generate(ArrayList::new).limit(sites.size()).toList();
+        for (Site site : sites) site.cache();
         for (int round = operation.tool().isEmpty() ? 0 : 1; round <= options.runs(); round++) {
             for (Site site : round % 2 == 0 ? sites : sites.reversed()) {
                 if (!site.programs().canRun(operation)) continue;

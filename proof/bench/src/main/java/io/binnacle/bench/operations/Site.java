@@ -16,6 +16,8 @@ import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -100,6 +102,16 @@ public final class Site implements AutoCloseable {
                 nanos = System.nanoTime() - began;
             } while (operation.repeats() && nanos < nanosMin);
             return new Cost((double) nanos / steps, (double) (cpuNanos() - cpuNanos) / steps);
+        }
+    }
+
+    /** Brings the databases into the page cache. Some hosts take pages away while the other sites have their turns. */
+    public void cache() throws IOException {
+        for (MeasuredServer member : members) {
+            try (FileChannel file = FileChannel.open(member.dataDir().resolve("member/snap/db"));
+                    Arena arena = Arena.ofConfined()) {
+                file.map(FileChannel.MapMode.READ_ONLY, 0, file.size(), arena).load();
+            }
         }
     }
 
