@@ -27,7 +27,9 @@ record StoreCall(String action, String location) {
                 case NoSuchFileException unused -> new NoSuchFileException(null, null, message);
                 case AccessDeniedException unused -> new AccessDeniedException(null, null, message);
                 case HttpError refusal
-                when refusal.isArchived() ->
+                when refusal.is("InvalidObjectState")
+                        || refusal.is("BlobArchived")
+                        || refusal.is("BlobBeingRehydrated") ->
                     new ArchivedObject(failed + "it lies in an archive tier; have the provider restore or rehydrate it,"
                             + " and exempt this prefix from the lifecycle rule (" + e.getMessage() + ")");
                 case HttpError refusal

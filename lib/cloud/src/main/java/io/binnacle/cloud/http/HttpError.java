@@ -45,11 +45,6 @@ public final class HttpError extends IOException {
         return code.equals(candidate);
     }
 
-    /** Whether the object must be fetched from an archive tier before it can be read. */
-    public boolean isArchived() {
-        return is("InvalidObjectState") || is("BlobArchived") || is("BlobBeingRehydrated");
-    }
-
     /** Whether the same request may succeed a moment later. */
     public boolean isTransient() {
         return TRANSIENT_STATUSES.contains(status);

@@ -15,9 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses proxies by {@code HTTP_PROXY}, {@code HTTPS_PROXY} and {@code NO_PROXY}. Immutable. */
 public final class Proxies extends ProxySelector {
-    private static final int HTTP_PORT = 80;
-    private static final int HTTPS_PORT = 443;
-
     private final ProxyRules rules;
     private final @Nullable Forwarder http;
     private final @Nullable Forwarder https;
@@ -54,7 +51,7 @@ public final class Proxies extends ProxySelector {
 
     private static int port(URI url) {
         if (url.getPort() >= 0) return url.getPort();
-        return url.getScheme().equals("https") ? HTTPS_PORT : HTTP_PORT;
+        return url.getScheme().equals("https") ? 443 : 80;
     }
 
     @Override

@@ -81,11 +81,8 @@ public record Retries(int attempts, Duration firstPause, Function<Exception, @Nu
         } catch (IOException | RuntimeException e) {
             if (Thread.currentThread().isInterrupted()) throw Pause.interrupted();
             for (Throwable cause : causes(e)) {
-                if (cause instanceof BrokenTransfer
-                        || cause instanceof HttpError
-                        || cause instanceof AccessDeniedException) {
-                    throw (IOException) cause;
-                }
+                if (cause instanceof BrokenTransfer || cause instanceof HttpError) throw (IOException) cause;
+                if (cause instanceof AccessDeniedException denied) throw denied;
             }
             IOException translated = translation.apply(e);
             if (translated != null) throw translated;

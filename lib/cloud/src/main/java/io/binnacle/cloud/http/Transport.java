@@ -6,6 +6,7 @@ import io.binnacle.objects.Pause;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -80,7 +82,7 @@ public final class Transport implements Closeable {
                 await(client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofInputStream()), movedNanos, target);
         int status = received.statusCode();
         var shown = HttpHeaders.of(received.headers().map(), (name, unused) -> !isOrder(name, status));
-        var response = new Response(status, shown, new ResponseStream(received.body(), timeout));
+        var response = new Response(status, shown, limited(received.body()));
         if (method.equals("GET") && (status == 200 || status == 206)) return checked(received.request(), response);
         Response whole = response.buffered();
         if (HttpError.TRANSIENT_STATUSES.contains(status)) Pause.REAL.waitNanos(askedPauseNanos(received.headers()));
@@ -134,8 +136,7 @@ public final class Transport implements Closeable {
             } catch (TimeoutException e) {
                 if (movedNanos.get() != moved) continue;
                 pending.cancel(true);
-                throw new BrokenTransfer(
-                        proxies.route(target) + ": no progress for " + GoDuration.format(timeout.toNanos()));
+                throw new BrokenTransfer(proxies.route(target) + ": " + noProgress());
             } catch (InterruptedException e) {
                 pending.cancel(true);
                 throw Pause.interrupted();
@@ -150,6 +151,45 @@ public final class Transport implements Closeable {
                 throw new BrokenTransfer(proxies.route(target) + ": " + reason(e));
             }
         }
+    }
+
+    /** Limits each read, by closing the body from a timer. Waiting on another thread would slow a download. */
+    private InputStream limited(InputStream in) {
+        return new BulkInput() {
+            @Override
+            protected int readSome(byte[] into, int offset, int length) throws IOException {
+                var late = new CompletableFuture<Boolean>();
+                CompletableFuture<Void> unused = late.thenAccept(this::giveUp);
+                if (in.available() == 0) late.completeOnTimeout(true, timeout.toNanos(), TimeUnit.NANOSECONDS);
+                try {
+                    return in.read(into, offset, length);
+                } catch (IOException e) {
+                    if (Thread.currentThread().isInterrupted()) throw Pause.interrupted();
+                    if (late.isDone()) throw new BrokenTransfer("the response made " + noProgress());
+                    if (e.getCause() == null) throw new IOException("the response is closed", e);
+                    throw new BrokenTransfer("the response was cut short: " + reason(e));
+                } finally {
+                    late.complete(false);
+                }
+            }
+
+            private void giveUp(boolean late) {
+                try {
+                    if (late) close();
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
+
+            @Override
+            public void close() throws IOException {
+                in.close();
+            }
+        };
+    }
+
+    private String noProgress() {
+        return "no progress for " + GoDuration.format(timeout.toNanos());
     }
 
     /** What lies at the root of a failure. */

@@ -15,6 +15,7 @@ import io.binnacle.cloud.http.Transport;
 import io.binnacle.cloud.http.Urls;
 import io.binnacle.objects.StoredObject;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -88,39 +89,36 @@ final class Container implements Claims.Store {
 
     @Override
     public List<StoredObject> list(String prefix, @Nullable String after) throws IOException {
-        return Pages.<String, StoredObject>readAll((marker, found) -> {
-            String last = null;
-            for (Json entry : page("prefix=" + Urls.encode(prefix), marker == null ? after : marker)) {
-                last = entry.get("name").text();
-                Long bytes = entry.get("bytes").whole();
-                if (bytes == null || !last.startsWith(prefix)) throw HttpError.foreign("a Swift listing");
-                found.add(new StoredObject(last, bytes, Keystone.time(entry.get("last_modified"))));
-            }
-            return last;
-        });
+        List<StoredObject> found = new ArrayList<>();
+        for (Json entry : entries("prefix=" + Urls.encode(prefix), after)) {
+            String key = entry.get("name").text();
+            Long bytes = entry.get("bytes").whole();
+            if (bytes == null || !key.startsWith(prefix)) throw HttpError.foreign("a Swift listing");
+            found.add(new StoredObject(key, bytes, Keystone.time(entry.get("last_modified"))));
+        }
+        return found;
     }
 
     /** The folders directly below a prefix, each with that prefix and a closing slash. */
     List<String> folders(String prefix) throws IOException {
-        return Pages.<String, String>readAll((marker, found) -> {
-            String last = null;
-            for (Json entry : page("delimiter=/&prefix=" + Urls.encode(prefix), marker)) {
-                String folder = entry.get("subdir").text();
-                if (folder.startsWith(prefix)) found.add(folder);
-                last = folder.isEmpty() ? entry.get("name").text() : folder;
-            }
-            return last;
-        });
+        return entries("delimiter=/&prefix=" + Urls.encode(prefix), null).stream()
+                .map(entry -> entry.get("subdir").text())
+                .filter(folder -> folder.startsWith(prefix))
+                .toList();
     }
 
-    private List<Json> page(String query, @Nullable String marker) throws IOException {
-        String target = "?format=json&limit=1000&" + query + (marker == null ? "" : "&marker=" + Urls.encode(marker));
-        Response response =
-                retries.run(() -> send("GET", target, NEWEST, Body.NONE).buffered());
-        if (response.status() == 204) return List.of();
-        Json page = Json.parse(response.document());
-        if (page.kind() != Json.Kind.ARRAY) throw HttpError.foreign("a Swift listing");
-        return page.elements();
+    private List<Json> entries(String query, @Nullable String after) throws IOException {
+        return Pages.<String, Json>readAll((next, found) -> {
+            String marker = next == null ? after : next;
+            String url = "?format=json&limit=1000&" + query + (marker == null ? "" : "&marker=" + Urls.encode(marker));
+            var response = retries.run(() -> send("GET", url, NEWEST, Body.NONE).buffered());
+            if (response.status() == 204) return null;
+            Json page = Json.parse(response.document());
+            if (page.kind() != Json.Kind.ARRAY) throw HttpError.foreign("a Swift listing");
+            if (!found.addAll(page.elements())) return null;
+            String folder = found.getLast().get("subdir").text();
+            return folder.isEmpty() ? found.getLast().get("name").text() : folder;
+        });
     }
 
     /** A token is used until the store rejects it, so no clock decides. */

@@ -64,14 +64,9 @@ final class Keystone {
 
     /** A user or a project, within its domain. */
     private JsonObject named(String name, String kind) throws IOException {
-        JsonObject domain = new JsonObject().put("name", "Default");
-        if (credentials.has(kind + "DomainName")) {
-            domain = field("name", kind + "DomainName");
-        } else if (credentials.has(kind + "DomainID")) {
-            domain = field("id", kind + "DomainID");
-        } else if (credentials.has("domainName")) {
-            domain = field("name", "domainName");
-        }
+        JsonObject domain = new JsonObject().put("name", credentials.get("domainName", "Default"));
+        if (credentials.has(kind + "DomainID")) domain = field("id", kind + "DomainID");
+        if (credentials.has(kind + "DomainName")) domain = field("name", kind + "DomainName");
         return field("name", name).put("domain", domain);
     }
 
