@@ -17,30 +17,10 @@ abstract sealed class Buffer permits RequestBuffer, ResponseBuffer {
     private long permittedBytes;
 
     private long unaskedBytes;
-    private @Nullable Waiter waiter;
-
-    /** One wait for a permit. */
-    private final class Waiter implements Runnable {
-        private final Loop loop;
-        private final long bytes;
-        private final Runnable then;
-
-        Waiter(Loop loop, long bytes, Runnable then) {
-            this.loop = loop;
-            this.bytes = bytes;
-            this.then = then;
-        }
-
-        @Override
-        public void run() {
-            loop.execute(() -> {
-                if (!equals(waiter)) return; // cancelled
-                waiter = null;
-                take(bytes);
-                then.run();
-            });
-        }
-    }
+    /** Tells the owner that its wait has ended without a grant. Null unless it waits. */
+    private @Nullable Runnable waiter;
+    /** Counts the cancellations, so that a grant that was on its way is void. */
+    private int epoch;
 
     Buffer(Buffers.Account account, Budget.Share share) {
         this.account = account;
@@ -59,9 +39,15 @@ abstract sealed class Buffer permits RequestBuffer, ResponseBuffer {
     final boolean acquire(long bytes, Loop loop, Runnable then) {
         Check.that(waiter == null, "a buffer waits for one permit at a time");
         if (permit == null) permit = share.permit();
-        Waiter asking = new Waiter(loop, bytes, then);
-        if (!permit.acquire(bytes, asking)) {
-            waiter = asking;
+        int asked = epoch;
+        Runnable granted = () -> {
+            if (asked != epoch) return;
+            waiter = null;
+            take(bytes);
+            then.run();
+        };
+        if (!permit.acquire(bytes, () -> loop.execute(granted))) {
+            waiter = () -> loop.execute(then);
             return false;
         }
         take(bytes);
@@ -86,10 +72,11 @@ abstract sealed class Buffer permits RequestBuffer, ResponseBuffer {
 
     /** Ends a wait, and gives back the credit. Call when the call has ended. */
     public final void cancel() {
-        Waiter cancelled = waiter;
+        Runnable cancelled = waiter;
         waiter = null;
+        epoch++;
         if (cancelled != null) Check.present(permit).withdraw(permittedBytes);
         credit(0);
-        if (cancelled != null) cancelled.loop.execute(cancelled.then);
+        if (cancelled != null) cancelled.run();
     }
 }

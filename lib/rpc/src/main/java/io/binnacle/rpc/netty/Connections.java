@@ -140,12 +140,11 @@ final class Connections {
             open.remove(channel);
             if (draining && open.isEmpty()) gone.complete(null);
         });
-        ReadSizes sizes = new ReadSizes();
-        channel.config().setRecvByteBufAllocator(sizes);
+        channel.config().setRecvByteBufAllocator(new ReadSizes());
         ChannelPipeline pipeline = channel.pipeline();
         RpcServer.Encryption tls = encryption;
         if (tls != null) tls.encrypt(pipeline);
-        ReadGate gate = new ReadGate(sizes);
+        ReadGate gate = new ReadGate();
         WriteGate writes = new WriteGate(channel, loops.memory(), loop.ticker(limits.peers()));
         pipeline.addLast(writes);
         pipeline.addLast(gate);

@@ -93,6 +93,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
         return loop;
     }
 
+    private ReadSizes sizes() {
+        return Check.present(context).channel().config().getRecvByteBufAllocator();
+    }
+
     WriteGate writes() {
         return writes;
     }
@@ -131,7 +135,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
             bodyBytes = unfinished && message instanceof HttpContent part
                     ? bodyBytes + part.content().readableBytes()
                     : 0;
-            gate.limit(bodyBytes); // a handler that pauses a body gets little more of it than it has seen
+            sizes().limit(bodyBytes); // a handler that pauses a body gets little more of it than it has seen
             ahead.add(message);
             proceed();
         }
@@ -306,7 +310,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
         upgraded = true;
         for (Object early = ahead.poll(); early != null; early = ahead.poll()) ReferenceCountUtil.release(early);
         ctx.pipeline().remove(codec); // forwards any undecoded bytes
-        gate.limit(ReadSizes.BYTES_MAX);
+        sizes().limit(ReadSizes.BYTES_MAX);
         gate.wanted(true);
     }
 

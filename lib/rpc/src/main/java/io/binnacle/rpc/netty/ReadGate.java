@@ -12,20 +12,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReadGate extends ChannelDuplexHandler {
 
-    private final ReadSizes sizes;
     private @Nullable ChannelHandlerContext context;
     private boolean wanted = true;
     private boolean shut; // too much output is queued for the client
     private boolean heldBack; // a read was requested while the gate was shut
-
-    ReadGate(ReadSizes sizes) {
-        this.sizes = sizes;
-    }
-
-    /** See {@link ReadSizes#limit}. */
-    void limit(long bytes) {
-        sizes.limit(bytes);
-    }
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {

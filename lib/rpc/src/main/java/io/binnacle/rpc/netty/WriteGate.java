@@ -27,7 +27,6 @@ final class WriteGate extends ChannelDuplexHandler {
     private static final long LOOK_MILLIS = 500;
 
     private final ServerMemory memory;
-    private final DirectMemory direct;
     private final Buffers.Account account;
     private final Channel channel;
     /** What it holds counts towards the channel's water marks. */
@@ -42,7 +41,6 @@ final class WriteGate extends ChannelDuplexHandler {
         this.channel = channel;
         this.queue = new CoalescingBufferQueue(channel, 0, true);
         this.memory = memory;
-        this.direct = memory.direct;
         this.account = ticker.open(this::giveUp);
         this.output = new ResponseBuffer(account);
     }
@@ -80,9 +78,9 @@ final class WriteGate extends ChannelDuplexHandler {
     public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
         ByteBuf bytes = (ByteBuf) message;
         int length = bytes.readableBytes();
-        if (!account.isClosing() && queue.isEmpty() && given + length <= direct.pieceBytes()) {
+        if (!account.isClosing() && queue.isEmpty() && given + length <= memory.direct.pieceBytes()) {
             given += length;
-            if (slow) direct.inSockets(length);
+            if (slow) memory.direct.inSockets(length);
             ctx.write(bytes, promise);
             return;
         }
@@ -106,7 +104,7 @@ final class WriteGate extends ChannelDuplexHandler {
             if (pending > 0) {
                 slow = true;
                 given = pending;
-                direct.inSockets(given);
+                memory.direct.inSockets(given);
                 watchSocket(ctx);
                 // An empty write completes once all earlier writes have. It bypasses TLS, which would turn it into a
                 // record.
@@ -157,7 +155,7 @@ final class WriteGate extends ChannelDuplexHandler {
 
     /** Called when the socket has drained. */
     private void taken(ChannelHandlerContext ctx, boolean open) {
-        direct.inSockets(-given);
+        memory.direct.inSockets(-given);
         given = 0;
         slow = false;
         if (open) account.progressed();
@@ -168,7 +166,7 @@ final class WriteGate extends ChannelDuplexHandler {
     private boolean give(ChannelHandlerContext ctx) {
         if (account.isClosing() || queue.isEmpty()) return false;
         ChannelPromise written = ctx.newPromise().addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
-        ctx.write(queue.remove(direct.pieceBytes(), written), written);
+        ctx.write(queue.remove(memory.direct.pieceBytes(), written), written);
         count();
         return true;
     }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -58,8 +59,9 @@ final class Admission implements AutoCloseable {
     Member choose(List<Member> connected) {
         if (response != null && connected.contains(member)) return member;
         releaseResponse();
+        Function<Member, Permit> ask = at -> new Permit(at.requests(), payer.get(), requestBytes);
         for (Member each : connected) {
-            if (requestBytes > 0 && !requests.computeIfAbsent(each, this::ask).isGranted()) continue;
+            if (requestBytes > 0 && !requests.computeIfAbsent(each, ask).isGranted()) continue;
             Permit kept = requests.remove(each);
             releaseRequests();
             if (kept != null) requests.put(each, kept);
@@ -68,10 +70,6 @@ final class Admission implements AutoCloseable {
             return each;
         }
         return null;
-    }
-
-    private Permit ask(Member at) {
-        return new Permit(at.requests(), payer.get(), requestBytes);
     }
 
     boolean hasChosen() {
