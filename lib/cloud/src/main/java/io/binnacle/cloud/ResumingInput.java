@@ -23,6 +23,7 @@ final class ResumingInput extends BulkInput {
     private final StoreCall operation;
     private Bucket.Download download;
     private long position;
+    private boolean closed;
 
     ResumingInput(Source source, long offset, Retries retries, StoreCall operation) throws IOException {
         this.source = source;
@@ -46,6 +47,7 @@ final class ResumingInput extends BulkInput {
     @Override
     protected int readSome(byte[] into, int offset, int length) throws IOException {
         return operation.run(() -> {
+            if (closed) throw new IOException("the response is closed");
             for (int attempt = 1; ; attempt++) {
                 try {
                     int count = retries.once(() -> download.bytes().read(into, offset, length));
@@ -60,7 +62,7 @@ final class ResumingInput extends BulkInput {
     }
 
     private void resume() throws IOException {
-        close();
+        download.bytes().close();
         Bucket.Download rest = request();
         if (!Objects.equals(rest.version(), download.version())) {
             rest.bytes().close();
@@ -71,6 +73,7 @@ final class ResumingInput extends BulkInput {
 
     @Override
     public void close() throws IOException {
+        closed = true;
         download.bytes().close();
     }
 }

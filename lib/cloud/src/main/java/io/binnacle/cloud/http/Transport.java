@@ -166,7 +166,6 @@ public final class Transport implements Closeable {
                 } catch (IOException e) {
                     if (Thread.currentThread().isInterrupted()) throw Pause.interrupted();
                     if (late.isDone()) throw new BrokenTransfer("the response made " + noProgress());
-                    if (e.getCause() == null) throw new IOException("the response is closed", e);
                     throw new BrokenTransfer("the response was cut short: " + reason(e));
                 } finally {
                     late.complete(false);
