@@ -10,7 +10,6 @@ import io.binnacle.member.state.actions.AutopilotSettings;
 import io.binnacle.member.state.actions.Mode;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.raft.Message;
-import io.binnacle.raft.RaftLimits;
 import io.binnacle.raft.RaftLogger;
 import io.binnacle.sim.check.AuditCheck;
 import io.binnacle.sim.check.AutopilotCheck;
@@ -95,6 +94,7 @@ final class Simulation implements Cluster.Owner {
     boolean judgesFiles;
 
     private int leaderChanges;
+    private long failedProposals;
     private long revision;
     /** The start of the current period with the same leader and no faults. */
     private long steadyNanos;
@@ -327,6 +327,14 @@ final class Simulation implements Cluster.Owner {
         next.start();
     }
 
+    /** Whether this is the leader, and it has given up a proposal since its last turn. */
+    private boolean hasRefused(Life life) {
+        if (life.host() != cluster.leader()) return false;
+        long before = failedProposals;
+        failedProposals = life.member().counts().failedProposals.sum();
+        return failedProposals != before;
+    }
+
     /** Whether the checks of each step apply to a process. */
     private boolean judges(Life life) {
         return !endToEnd && cluster.belongs(life);
@@ -406,10 +414,8 @@ final class Simulation implements Cluster.Owner {
         if (life.member().health().isReady() && starting.remove(life)) workload.visit(life.host());
         if (life.member().autopilot().count(Action.DISARM) > 0)
             workload.records().spaces.doubt();
-        // A new voter may cost the quorum until it runs, and a leader with a limit on proposals may drop a revocation.
-        boolean drops = life.bounds.member().raft().uncommittedBytesMax() != RaftLimits.UNLIMITED;
-        if (faults.operating() || (drops && life.host() == cluster.leader()))
-            steadyNanos = Math.max(steadyNanos, world.now());
+        // A new voter may cost the quorum until it runs, and an expiry that meets a small limit is only tried again.
+        if (faults.operating() || hasRefused(life)) steadyNanos = Math.max(steadyNanos, world.now());
         if (!timeline.invariants.look(life, !endToEnd)) return;
         situations.note(Situation.NEW_LEADER, life, leaderChanges++ > 0);
         situations.note(

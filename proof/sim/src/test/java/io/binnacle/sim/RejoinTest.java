@@ -4,6 +4,7 @@ import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.io.sim.SimDisk;
+import io.binnacle.member.replication.transport.http.PeerAnswer;
 import io.binnacle.member.state.actions.Action;
 import io.binnacle.member.state.actions.AutopilotSettings;
 import io.binnacle.member.state.commands.Member;
@@ -21,6 +22,7 @@ class RejoinTest {
 
     private static final Path NOTE = Host.DATA.resolve("rejoin.json");
     private static final String SEGMENT = "0000000000000000-0000000000000000.wal";
+    private static final PeerAnswer GONE = new PeerAnswer.Failed("connection refused");
 
     private final AutopilotCluster cluster = new AutopilotCluster(3);
     private final Script script = cluster.script;
@@ -83,6 +85,20 @@ class RejoinTest {
         cluster.awaitInPlaceOf(c, second);
         assertThat(cluster.ids()).hasSize(3).doesNotContain(first);
         assertThat(c.disk().list(Host.DATA)).noneMatch(name -> name.startsWith("quarantine-"));
+    }
+
+    @Test
+    void aWipedMemberWhoseFirstCallerGoesAwayFindsTheClusterThroughLaterOnes() {
+        long old = cluster.wipe(c);
+        script.cut(a, c, true);
+        start(c, "alone");
+        script.net.overrides.response =
+                (urls, _) -> c.life() == null && urls.equals(List.of("http://10.0.0.2:2380")) ? GONE : null;
+        script.until("it has asked its caller in vain", () -> c.waitsFor().contains("no member answers"));
+
+        script.cut(a, c, false);
+
+        cluster.awaitInPlaceOf(c, old);
     }
 
     @Test

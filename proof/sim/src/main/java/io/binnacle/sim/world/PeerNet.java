@@ -1,5 +1,6 @@
 package io.binnacle.sim.world;
 
+import io.binnacle.base.Check;
 import io.binnacle.base.url.Lookups.Found;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Offload;
@@ -150,18 +151,23 @@ public final class PeerNet {
     private void dial(long member, Life life) {
         Port called = port(member);
         if (called == null || called.life != life) return;
-        List<String> address = life.member().setup().cluster().advertisePeerUrls();
-        for (Port port : ports.values()) {
-            if (port.life.ended() || !reaches(port.life.host(), life.host())) continue;
-            LocalMember from = port.life.member();
-            port.dialled.forEach((to, urls) -> {
-                if (Collections.disjoint(urls, address)) return;
-                var caller = new DiallingPeer(
-                        from.id(), from.clusterId(), to, from.setup().cluster().advertisePeerUrls());
-                world.after(random.nextLong(REDIAL_NANOS), () -> called.inbox.called(caller));
-            });
+        for (Metadata headers : dials(life.host(), life.member().setup().cluster().advertisePeerUrls())) {
+            DiallingPeer caller = Check.present(PeerRoutes.caller(headers));
+            world.after(random.nextLong(REDIAL_NANOS), () -> called.inbox.called(caller));
         }
         world.after(life.member().health().isReady() ? 20 * REDIAL_NANOS : REDIAL_NANOS, () -> dial(member, life));
+    }
+
+    /** The headers of the requests for a stream that reach a host at this address. */
+    List<Metadata> dials(Host host, List<String> address) {
+        List<Metadata> dials = new ArrayList<>();
+        for (Port port : ports.values()) {
+            if (port.life.ended() || !reaches(port.life.host(), host)) continue;
+            port.dialled.forEach((to, urls) -> {
+                if (!Collections.disjoint(urls, address)) dials.add(port.local.streamHeaders(to));
+            });
+        }
+        return dials;
     }
 
     /** Whether a host could open a connection to another now. */
@@ -281,6 +287,7 @@ public final class PeerNet {
     /** The transport of one process. Each message is an event, and snapshots are left to the product's transport. */
     private final class Port implements Transport {
         private final Life life;
+        private final LocalPeer local;
         private final long self;
         private final TreeSet<Long> known = new TreeSet<>();
         private final Map<Long, List<String>> dialled = new TreeMap<>();
@@ -293,6 +300,7 @@ public final class PeerNet {
         Port(Life life, LocalPeer self, TransportInbox inbox) {
             this.inbox = inbox;
             this.life = life;
+            this.local = self;
             this.self = self.id();
             this.incoming = new Incoming(self, inbox);
             this.streams = new Streams(self.id(), random.split());

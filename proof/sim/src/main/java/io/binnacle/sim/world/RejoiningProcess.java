@@ -1,11 +1,13 @@
 package io.binnacle.sim.world;
 
+import io.binnacle.base.Bytes;
 import io.binnacle.io.sim.PowerLost;
 import io.binnacle.member.replication.startup.Loss;
 import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.member.safety.autopilot.membership.AddressProof;
 import io.binnacle.member.safety.autopilot.membership.Placement;
 import io.binnacle.member.state.config.MemberSetup;
+import io.binnacle.rpc.Metadata;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -48,6 +50,8 @@ final class RejoiningProcess implements PeerPort {
     }
 
     void ask() {
+        for (Metadata headers : net.dials(host, peerUrls))
+            serve(new SimExchange(User.NOBODY, "GET", "/raft/stream/message", headers, Bytes.EMPTY, _ -> {}));
         if (!ended) placement.ask(step -> world.at(host.pausedUntilNanos(), () -> take(step)));
     }
 

@@ -50,7 +50,8 @@ public record LocalPeer(long id, long clusterId, List<String> peerUrls, SemVer v
                 .build();
     }
 
-    Metadata streamHeaders(long to) {
+    /** The headers with which it asks a peer for a stream. */
+    public Metadata streamHeaders(long to) {
         return Metadata.builder()
                 .add("User-Agent", "Go-http-client/1.1")
                 .add("X-Etcd-Cluster-Id", hexClusterId())

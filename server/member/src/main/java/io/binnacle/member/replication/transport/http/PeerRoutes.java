@@ -88,7 +88,8 @@ public final class PeerRoutes {
                 self.hexClusterId(),
                 "X-Server-Version",
                 self.version().toString());
-        reportCaller(exchange.headers());
+        DiallingPeer caller = caller(exchange.headers());
+        if (caller != null) around.incoming().inbox().called(caller);
         String refusal = refusal(exchange);
         if (refusal != null) {
             error(exchange, 412, refusal, answer);
@@ -143,12 +144,13 @@ public final class PeerRoutes {
         }
     }
 
-    private void reportCaller(Metadata headers) {
+    /** Who asks for a stream with these headers; null for any other request. */
+    public static @Nullable DiallingPeer caller(Metadata headers) {
         Long from = idOf(headers.get("X-Server-From"));
         Long cluster = idOf(headers.get("X-Etcd-Cluster-ID"));
         Long to = idOf(headers.get("X-Raft-To"));
-        if (from == null || cluster == null || to == null) return;
-        around.incoming().inbox().called(new DiallingPeer(from, cluster, to, peerUrls(headers)));
+        if (from == null || cluster == null || to == null) return null;
+        return new DiallingPeer(from, cluster, to, peerUrls(headers));
     }
 
     private static List<String> peerUrls(Metadata headers) {

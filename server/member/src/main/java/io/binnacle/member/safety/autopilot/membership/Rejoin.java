@@ -11,6 +11,8 @@ import io.binnacle.member.replication.startup.NewIdentity;
 import io.binnacle.member.replication.startup.RejoinFile;
 import io.binnacle.member.replication.startup.Remedy;
 import io.binnacle.member.replication.startup.StartError;
+import io.binnacle.member.replication.transport.DiallingPeer;
+import io.binnacle.member.replication.transport.http.PeerRoutes;
 import io.binnacle.member.replication.transport.RemoteCluster;
 import io.binnacle.member.replication.transport.http.PeerAnswer;
 import io.binnacle.member.safety.autopilot.membership.MembershipDecision.Response;
@@ -26,7 +28,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +41,8 @@ import org.slf4j.LoggerFactory;
  * Gets a new id for a member that has lost its data. Confined to the starting thread.
  *
  * <ol>
- *   <li>It learns the voters from any peer, and asks one after the other until the leader answers.
+ *   <li>It learns the voters from any peer that it knows of or that calls it, and asks one after the other until the
+ *       leader answers.
  *   <li>The leader finds its {@link AddressProof}, waits until the old id has been silent, and answers {@code READY}.
  *   <li>It notes the old id on its disk, so that it can go on after a crash, and asks for the removal.
  *   <li>The leader removes the old id, adds a learner, and answers {@code GRANTED}.
@@ -67,6 +72,8 @@ final class Rejoin implements Placement {
     private final RejoinFile file;
     private final OldData oldData;
     private final List<String> urls = new ArrayList<>();
+    /** Who has called the peer port since the last request. One that does not fit calls again. */
+    private final Queue<DiallingPeer> callers = new ArrayBlockingQueue<>(URLS_MAX);
     /** The voters that are left in this round. The first is asked for as long as it leads. */
     private final ArrayDeque<Member> voters = new ArrayDeque<>();
     /** Why each voter that was asked in this round could not help, by name. */
@@ -112,7 +119,11 @@ final class Rejoin implements Placement {
 
     @Override
     public HttpHandler peerPort() {
-        return proof;
+        return exchange -> {
+            DiallingPeer caller = PeerRoutes.caller(exchange.headers());
+            if (caller != null) callers.offer(caller);
+            proof.handle(exchange);
+        };
     }
 
     @Override
@@ -122,6 +133,9 @@ final class Rejoin implements Placement {
 
     @Override
     public void ask(Consumer<Placement.Step> next) {
+        for (DiallingPeer caller = callers.poll(); caller != null; caller = callers.poll()) {
+            if (clusterId.equals(OptionalLong.of(caller.clusterId()))) learn(caller.peerUrls());
+        }
         Consumer<PeerAnswer> then = response -> next.accept(() -> onResponse(response));
         Member voter = voters.peek();
         if (voter == null) {
