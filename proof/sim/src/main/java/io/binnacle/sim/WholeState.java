@@ -47,10 +47,16 @@ final class WholeState {
     private static final int SHOWN = 400;
     private static final long SECOND = 1_000_000_000L;
 
+    /** At its slowest, a seed compacts 30 records a second. */
+    private static final long COMPACTION_NANOS_MAX = 600 * SECOND;
+
     private WholeState() {}
 
     /** Compares the members' states once compactions and commits have finished. */
     static void judgeAll(World world, List<Host> hosts) {
+        if (!world.runUntil(() -> hosts.stream().noneMatch(WholeState::compacts), SECOND, world.now() + COMPACTION_NANOS_MAX)) {
+            throw new Violation(NAME, "a compaction does not end: " + describe(hosts));
+        }
         long deadline = world.now() + 60 * SECOND;
         if (!world.runUntil(() -> difference(hosts) == null, SECOND, deadline)) {
             throw new Violation(NAME, Check.present(difference(hosts)));
@@ -91,6 +97,10 @@ final class WholeState {
         return member.health().state() + ", applied " + now.appliedIndex() + ", revision "
                 + now.kv().revision() + " above " + now.kv().compactRevision() + ", "
                 + member.raft().leadership();
+    }
+
+    private static boolean compacts(Host host) {
+        return member(host).published().replica().store().runningCompaction() != null;
     }
 
     /** Whether everything a member has applied is in its file. */
