@@ -1,5 +1,6 @@
 package io.binnacle.archive.format;
 
+import io.binnacle.base.Digests;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.text.LongWork;
 import java.io.IOException;
@@ -52,7 +53,7 @@ public final class BaseStream {
 
     /** Writes the database without its trailer, which may be absent or wrong only if the check is skipped. */
     public static void unpack(Unpacker in, boolean skipHashCheck, Sink out) throws IOException {
-        MessageDigest digest = Sha256.digest();
+        MessageDigest digest = Digests.sha256();
         Stage.Source hashing = block -> {
             int read = in.read(block, 0, block.length);
             if (!skipHashCheck) digest.update(block, 0, read - read % SECTOR_BYTES);

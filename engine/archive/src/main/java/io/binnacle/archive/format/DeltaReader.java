@@ -1,5 +1,6 @@
 package io.binnacle.archive.format;
 
+import io.binnacle.base.Digests;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
 import java.io.Closeable;
@@ -22,7 +23,7 @@ public final class DeltaReader implements Closeable {
     private static final int STRING_BYTES_MAX = 256 << 20;
 
     private final Unpacker in;
-    private final MessageDigest digest = Sha256.digest();
+    private final MessageDigest digest = Digests.sha256();
     private byte[] buffer = new byte[Codec.BUFFER_BYTES];
     private int at;
     private int end;

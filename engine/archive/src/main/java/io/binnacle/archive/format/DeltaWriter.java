@@ -1,5 +1,6 @@
 package io.binnacle.archive.format;
 
+import io.binnacle.base.Digests;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
@@ -25,7 +26,7 @@ public final class DeltaWriter implements Closeable {
 
     private final FileChannel file;
     private final Codec codec;
-    private final MessageDigest digest = Sha256.digest();
+    private final MessageDigest digest = Digests.sha256();
     private OutputStream packed;
     private byte[] buffer = new byte[Codec.BUFFER_BYTES];
     private int filled;

@@ -1,5 +1,6 @@
 package io.binnacle.archive.format;
 
+import io.binnacle.base.Digests;
 import io.binnacle.objects.BulkOutput;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -8,7 +9,7 @@ import java.security.MessageDigest;
 /** Counts and hashes what passes through. Closing it leaves the target open. */
 public final class HashedOutput extends BulkOutput {
     private final OutputStream out;
-    private final MessageDigest digest = Sha256.digest();
+    private final MessageDigest digest = Digests.sha256();
     private long bytes;
 
     public HashedOutput(OutputStream out) {

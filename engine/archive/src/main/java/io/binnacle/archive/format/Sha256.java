@@ -1,7 +1,6 @@
 package io.binnacle.archive.format;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.Digests;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 
@@ -9,10 +8,6 @@ import java.security.MessageDigest;
 public record Sha256(long first, long second, long third, long fourth) {
 
     public static final int BYTES = 32;
-
-    public static MessageDigest digest() {
-        return Digests.sha256();
-    }
 
     static Sha256 finish(MessageDigest digest) {
         return decode(Bytes.of(digest.digest()));

@@ -1,5 +1,6 @@
 package io.binnacle.archive.format;
 
+import io.binnacle.base.Digests;
 import io.binnacle.objects.BulkInput;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -18,7 +19,7 @@ public final class Unpacker implements Closeable {
     private final ObjectName name;
     private final @Nullable Sha256 expected;
     private final InputStream source;
-    private final MessageDigest digest = Sha256.digest();
+    private final MessageDigest digest = Digests.sha256();
     private final InputStream stored;
     private InputStream top;
     private long storedBytes;

@@ -1,5 +1,6 @@
 package io.binnacle.archive.journal;
 
+import io.binnacle.base.Digests;
 import io.binnacle.archive.format.ObjectName;
 import io.binnacle.archive.format.Sha256;
 import io.binnacle.base.Bytes;
@@ -61,7 +62,7 @@ public sealed interface Fact
                     .putInt(firstHalf)
                     .putLong(time.toEpochMilli());
             int checksum =
-                    ByteBuffer.wrap(Sha256.digest().digest(input.array())).getInt();
+                    ByteBuffer.wrap(Digests.sha256().digest(input.array())).getInt();
             return (long) firstHalf << Integer.SIZE | Integer.toUnsignedLong(checksum);
         }
 

@@ -1,5 +1,6 @@
 package io.binnacle.archive.journal;
 
+import io.binnacle.base.Digests;
 import io.binnacle.archive.format.DamagedObject;
 import io.binnacle.archive.format.HashedOutput;
 import io.binnacle.archive.format.Sha256;
@@ -66,7 +67,7 @@ record JournalPage(List<Fact> facts, @Nullable Sha256 link, List<Fact> echo) {
     }
 
     private static Hashed read(InputStream stored, String name) throws IOException {
-        MessageDigest digest = Sha256.digest();
+        MessageDigest digest = Digests.sha256();
         DataInputStream in = new DataInputStream(new DigestInputStream(stored, digest));
         JournalPage page;
         try {

@@ -3,6 +3,7 @@ package io.binnacle.archive.format;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.base.Digests;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.History;
 import io.binnacle.base.Bytes;
@@ -91,7 +92,7 @@ class FormatTest {
                 + "\"time\":\"1970-01-01T09:00:01.5+09:00\"}]");
         byte[] stored = ByteBuffer.allocate(json.length() + Sha256.BYTES)
                 .put(json.asByteBuffer())
-                .put(Sha256.digest().digest(json.toByteArray()))
+                .put(Digests.sha256().digest(json.toByteArray()))
                 .array();
         DeltaReader reader = new DeltaReader(open(ObjectName.ofDelta(1, 1, Instant.EPOCH, Codec.NONE), stored));
         assertThat(History.changes(reader).getFirst().timeNanos()).isEqualTo(1_500_000_000);

@@ -25,6 +25,8 @@ import java.util.concurrent.TimeUnit;
 final class WriteGate extends ChannelDuplexHandler {
 
     private static final long LOOK_MILLIS = 500;
+    /** Our bit among the reasons for which Netty calls a channel unwritable. */
+    private static final int EVICTED = 1;
 
     private final ServerMemory memory;
     private final Buffers.Account account;
@@ -93,7 +95,7 @@ final class WriteGate extends ChannelDuplexHandler {
         queue.add(Unpooled.EMPTY_BUFFER, promise); // which fails when the connection closes
         // What is dropped reaches no water mark, and a producer that goes on would keep the loop from closing.
         ChannelOutboundBuffer buffer = channel.unsafe().outboundBuffer();
-        if (buffer != null) buffer.setUserDefinedWritability(1, false);
+        if (buffer != null) buffer.setUserDefinedWritability(EVICTED, false);
     }
 
     @Override

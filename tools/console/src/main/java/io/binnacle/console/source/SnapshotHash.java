@@ -1,5 +1,6 @@
 package io.binnacle.console.source;
 
+import io.binnacle.base.Digests;
 import io.binnacle.archive.format.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,7 +33,7 @@ public enum SnapshotHash {
     static SnapshotHash check(Path file, ProgressMeter progress) throws IOException {
         long end = Files.size(file) - Sha256.BYTES;
         if (end % SECTOR_BYTES != 0) return ABSENT;
-        MessageDigest digest = Sha256.digest();
+        MessageDigest digest = Digests.sha256();
         try (InputStream in = Files.newInputStream(file)) {
             for (long at = 0; at < end; at += READ_BYTES) {
                 progress.set(at, end);

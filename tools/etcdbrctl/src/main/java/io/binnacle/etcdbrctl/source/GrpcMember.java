@@ -1,6 +1,7 @@
 package io.binnacle.etcdbrctl.source;
 
 import com.google.protobuf.MessageLite;
+import io.binnacle.base.Digests;
 import io.binnacle.api.etcdserverpb.AuthRoleGetRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleListRequest;
 import io.binnacle.api.etcdserverpb.AuthStatusRequest;
@@ -149,7 +150,7 @@ final class GrpcMember implements MemberConnection {
                 ask(Rpc.userList(), AuthUserListRequest.getDefaultInstance()).getUsersList();
         List<String> roles =
                 ask(Rpc.roleList(), AuthRoleListRequest.getDefaultInstance()).getRolesList();
-        MessageDigest digest = Sha256.digest();
+        MessageDigest digest = Digests.sha256();
         digest.update((users + " " + roles + " " + client.token().isEmpty()).getBytes(StandardCharsets.UTF_8));
         try {
             for (String user : users.subList(0, Math.min(users.size(), AUTH_DETAILS_MAX))) {

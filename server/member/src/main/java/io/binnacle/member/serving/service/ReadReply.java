@@ -46,7 +46,7 @@ record ReadReply(Services services, UnaryCall call, Runnable again, Runnable sen
                 ResponseBody body = done.body();
                 reply(done.headerRevision(), body, mayKeep && body instanceof RangeBody && body.loadedBytes() == 0);
                 if (body instanceof RangeBody ranges)
-                    LongAnswer.attend(services.member().database()::hold, call, ranges);
+                    ViewRenewal.attend(services.member().database()::hold, call, ranges);
             }
         }
     }

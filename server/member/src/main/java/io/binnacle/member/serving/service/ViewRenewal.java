@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  * does not stop the database from reusing space freed since. If its revision has been compacted it keeps its old view,
  * but only for a limited time. Runs on the call's event loop.
  */
-final class LongAnswer {
+final class ViewRenewal {
 
     private static final long STEP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -21,7 +21,7 @@ final class LongAnswer {
     private final RangeBody body;
     private long keepsSinceNanos;
 
-    private LongAnswer(Supplier<Published> hold, Call call, RangeBody body) {
+    private ViewRenewal(Supplier<Published> hold, Call call, RangeBody body) {
         this.hold = hold;
         this.call = call;
         this.body = body;
@@ -30,7 +30,7 @@ final class LongAnswer {
 
     /** Starts managing a response that was passed to the transport. */
     static void attend(Supplier<Published> hold, Call call, RangeBody body) {
-        new LongAnswer(hold, call, body).later();
+        new ViewRenewal(hold, call, body).later();
     }
 
     /** The timer ends with the body, or it would keep the request in memory after its permit has been given back. */
