@@ -54,7 +54,8 @@ final class WholeState {
 
     /** Compares the members' states once compactions and commits have finished. */
     static void judgeAll(World world, List<Host> hosts) {
-        if (!world.runUntil(() -> hosts.stream().noneMatch(WholeState::compacts), SECOND, world.now() + COMPACTION_NANOS_MAX)) {
+        if (!world.runUntil(
+                () -> hosts.stream().noneMatch(WholeState::compacts), SECOND, world.now() + COMPACTION_NANOS_MAX)) {
             throw new Violation(NAME, "a compaction does not end: " + describe(hosts));
         }
         long deadline = world.now() + 60 * SECOND;

@@ -151,7 +151,8 @@ public final class PeerNet {
     private void dial(long member, Life life) {
         Port called = port(member);
         if (called == null || called.life != life) return;
-        for (Metadata headers : dials(life.host(), life.member().setup().cluster().advertisePeerUrls())) {
+        for (Metadata headers :
+                dials(life.host(), life.member().setup().cluster().advertisePeerUrls())) {
             DiallingPeer caller = Check.present(PeerRoutes.caller(headers));
             world.after(random.nextLong(REDIAL_NANOS), () -> called.inbox.called(caller));
         }
