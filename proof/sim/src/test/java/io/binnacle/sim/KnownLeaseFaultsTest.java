@@ -11,6 +11,7 @@ import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
+import io.binnacle.api.etcdserverpb.MoveLeaderRequest;
 import io.binnacle.base.Check;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.member.state.commands.Outcome;
@@ -147,6 +148,26 @@ class KnownLeaseFaultsTest {
         script.run(8 * SECOND);
 
         assertThat(script.get(follower, "leased").getCount()).isOne();
+    }
+
+    @Test
+    void aLeaseExpiresUnderALeaderWhoseEarlierRevocationOfItWasOverwritten() throws Exception {
+        Script script = new Script(62, 3, 10_000);
+        Host leader = script.leader();
+        script.api.grant(leader, 7, 10);
+        script.converged();
+        script.isolate(leader, true);
+        for (int put = 0; put < 20; put++) script.core.put(leader, "lost", "so that no later entry has its index");
+        script.core.propose(leader, LeaseRevokeRequest.newBuilder().setID(7));
+        Host successor = script.leaderOtherThan(leader);
+        script.isolate(leader, false);
+        script.converged();
+        var back = MoveLeaderRequest.newBuilder().setTargetID(script.id(leader));
+        script.must(successor, Rpc.moveLeader(), back.build());
+
+        script.run(15 * SECOND);
+
+        assertThat(timeToLive(script, leader, 7)).isEqualTo(-1);
     }
 
     /** Its successor may have granted the lease, and a client gives up a lease that is reported missing. */

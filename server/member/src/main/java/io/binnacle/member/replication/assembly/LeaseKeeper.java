@@ -59,6 +59,7 @@ final class LeaseKeeper {
     /** Valid only for the leader of this term, since the next may have renewed the lease. A failure is retried. */
     private void revoke(long leaseId, long term) {
         // A follower may have told its client of the lease's end already, and the id may have been granted again.
+        // A revocation that is only logged holds up no expiry, since it may have been overwritten, or be denied.
         if (member.raft().isRevoking(leaseId) && !member.applying().isCaughtUp()) return;
         Bytes request =
                 Bytes.of(LeaseRevokeRequest.newBuilder().setID(leaseId).build().toByteArray());
