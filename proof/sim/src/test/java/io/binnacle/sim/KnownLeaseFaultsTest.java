@@ -16,6 +16,7 @@ import io.binnacle.base.Check;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.sim.client.Answer;
+import io.binnacle.raft.MessageType;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
 import java.util.List;
@@ -168,6 +169,24 @@ class KnownLeaseFaultsTest {
         script.run(15 * SECOND);
 
         assertThat(timeToLive(script, leader, 7)).isEqualTo(-1);
+    }
+
+    /** A client that waits for an id to become free asks for it before it has seen the old lease end. */
+    @Test
+    void anExpiryThatWaitsForItsQuorumIsNotRepeatedOnTheNextLeaseOfTheId() throws Exception {
+        Script script = new Script(61, 3, 10_000);
+        Host leader = script.leader();
+        script.api.grant(leader, 7, 2);
+        script.net.overrides.drops = message -> message.type() == MessageType.APP_RESP;
+        script.until("the expiry is logged", () -> script.member(leader).raft().isRevoking(7));
+        script.core.propose(leader, LeaseGrantRequest.newBuilder().setID(7).setTTL(3600));
+
+        script.run(30 * SECOND); // past the timeout of a request;
+        script.net.overrides.drops = _ -> false;
+        script.core.settle();
+        script.put(leader, "after", "all that was logged");
+
+        assertThat(timeToLive(script, leader, 7)).isGreaterThan(3000);
     }
 
     /** Its successor may have granted the lease, and a client gives up a lease that is reported missing. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,13 +101,22 @@ public final class PendingCalls {
         return byDeadline.size();
     }
 
-    /** Fails timed-out calls with the reason given by {@code why}. */
-    public void expire(long nowNanos, Function<Proposal, Refusal> why) {
+    /**
+     * Fails timed-out calls with the reason given by {@code why}, unless {@code extension} gives them their timeout
+     * again instead of 0.
+     */
+    public void expire(long nowNanos, ToLongFunction<Proposal> extension, Function<Proposal, Refusal> why) {
         for (Due next = byDeadline.peek(); next != null; next = byDeadline.peek()) {
-            if (next.deadlineNanos() - nowNanos > 0 && byId.containsKey(next.id())) return;
+            Proposal call = byId.get(next.id());
+            if (call != null && next.deadlineNanos() - nowNanos > 0) return;
             byDeadline.poll();
-            Proposal late = take(next.id());
-            if (late != null) late.completion().complete(new Outcome.Refused(why.apply(late)));
+            if (call == null) continue;
+            long moreNanos = extension.applyAsLong(call);
+            if (moreNanos > 0) {
+                byDeadline.add(new Due(call.id(), nowNanos + moreNanos));
+            } else if (take(call.id()) != null) {
+                call.completion().complete(new Outcome.Refused(why.apply(call)));
+            }
         }
     }
 

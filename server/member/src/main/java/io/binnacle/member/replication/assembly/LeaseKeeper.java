@@ -10,6 +10,8 @@ import io.binnacle.member.state.commands.AuthView;
 import io.binnacle.member.state.commands.Identity;
 import io.binnacle.member.state.commands.Leases;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -25,6 +27,9 @@ final class LeaseKeeper {
     private final LocalMember member;
     private final Clock clock;
     private final long electionNanos;
+
+    /** The leases whose expiry in this term has no outcome yet. A second one could end the next lease of the id. */
+    private Set<Long> expiring = Set.of();
 
     private long primaryTerm = -1;
     private long nextNanos;
@@ -44,6 +49,7 @@ final class LeaseKeeper {
             leases.demote(primaryTerm, clock.nanoTime());
         if (!leases.primary() && now.local() && now.term() == appliedTerm) {
             primaryTerm = appliedTerm;
+            expiring = ConcurrentHashMap.newKeySet();
             leases.promote(electionNanos, clock.nanoTime());
         }
         long nanos = clock.nanoTime();
@@ -61,12 +67,14 @@ final class LeaseKeeper {
         // A follower may have told its client of the lease's end already, and the id may have been granted again.
         // A revocation that is only logged holds up no expiry, since it may have been overwritten, or be denied.
         if (member.raft().isRevoking(leaseId) && !member.applying().isCaughtUp()) return;
+        Set<Long> ofTerm = expiring;
+        if (!ofTerm.add(leaseId)) return;
         Bytes request =
                 Bytes.of(LeaseRevokeRequest.newBuilder().setID(leaseId).build().toByteArray());
         AuthView auth = member.published().auth();
         member.counts().leasesExpired.increment();
         Identity root = auth.enabled() ? new Identity(AuthView.ROOT, auth.revision()) : Identity.NONE;
-        member.proposals().proposeAsLeader(Kind.LEASE_REVOKE, request, root, term, outcome -> {});
+        member.proposals().proposeAsLeader(Kind.LEASE_REVOKE, request, root, term, outcome -> ofTerm.remove(leaseId));
     }
 
     long nextDeadlineNanos() {

@@ -153,11 +153,16 @@ final class ProposalQueue {
             waiting.poll();
             refuse(next, Refusal.DEADLINE_EXCEEDED);
         }
-        pending.expire(nowNanos, proposal -> {
+        pending.expire(nowNanos, this::extended, proposal -> {
             ends.gaveUp(proposal, true, nowNanos);
             return timeout(proposal.deadlineNanos() - timeoutNanos);
         });
         changes.expire(nowNanos);
+    }
+
+    /** A leader cannot lose its own entry, so what is bound to its term gets more time for as long as that lasts. */
+    private long extended(Proposal proposal) {
+        return proposal.term() != Leadership.ANY_TERM && Leadership.stands(proposal.term(), raft) ? timeoutNanos : 0;
     }
 
     /** Fails all pending proposals on shutdown. */

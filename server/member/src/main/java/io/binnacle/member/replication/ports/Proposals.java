@@ -45,7 +45,10 @@ public final class Proposals {
         propose(kind, request, who, Integer.MAX_VALUE, completion);
     }
 
-    /** Proposes a request that is dropped unless this member is the leader in the given term. */
+    /**
+     * Proposes a request that is dropped unless this member is the leader in the given term. Once in the log, it does
+     * not time out while this member goes on leading.
+     */
     public void proposeAsLeader(Kind kind, Bytes request, Identity who, long term, Completion completion) {
         propose(kind, request, who, Integer.MAX_VALUE, term, completion);
     }

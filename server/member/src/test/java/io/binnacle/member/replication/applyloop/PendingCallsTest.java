@@ -23,9 +23,9 @@ class PendingCallsTest {
 
         assertThat(pending.take(1)).isNotNull();
         assertThat(pending.take(1)).isNull();
-        pending.expire(150, unused -> Refusal.TIMEOUT);
+        pending.expire(150, call -> 0, call -> Refusal.TIMEOUT);
         assertThat(answered).isEmpty();
-        pending.expire(200, unused -> Refusal.TIMEOUT);
+        pending.expire(200, call -> 0, call -> Refusal.TIMEOUT);
 
         assertThat(answered).containsExactly("2 TIMEOUT");
         assertThat(pending.take(2)).isNull();
@@ -46,7 +46,7 @@ class PendingCallsTest {
         assertThat(few.reserve(small)).isFalse();
         few.add(new Proposal(2, small, 100, Leadership.ANY_TERM, unused -> {}));
         few.add(new Proposal(3, small, 300, Leadership.ANY_TERM, unused -> {}));
-        few.expire(200, unused -> Refusal.TIMEOUT);
+        few.expire(200, call -> 0, call -> Refusal.TIMEOUT);
         assertThat(few.reservedBytes()).isEqualTo(40);
         few.refuseAll(Refusal.STOPPED);
         assertThat(few.reservedBytes()).isZero();
@@ -55,9 +55,9 @@ class PendingCallsTest {
     @Test
     void expiryGoesByTheMonotonicClockAlsoWhereItWraps() {
         add(1, Long.MIN_VALUE + 5); // wrapped around, so later than the maximum value
-        pending.expire(Long.MAX_VALUE, unused -> Refusal.TIMEOUT);
+        pending.expire(Long.MAX_VALUE, call -> 0, call -> Refusal.TIMEOUT);
         assertThat(answered).isEmpty();
-        pending.expire(Long.MIN_VALUE + 5, unused -> Refusal.TIMEOUT);
+        pending.expire(Long.MIN_VALUE + 5, call -> 0, call -> Refusal.TIMEOUT);
         assertThat(answered).containsExactly("1 TIMEOUT");
     }
 
