@@ -297,7 +297,7 @@ final class Simulation implements Cluster.Owner {
     }
 
     private boolean settled() {
-        if (faults.operating()) return false;
+        if (faults.operating() || cluster.hasLeavers()) return false;
         if (workload.records().leasesLive() || workload.records().spaces.isFull()) return false;
         long applied = -1;
         long newest = -1;

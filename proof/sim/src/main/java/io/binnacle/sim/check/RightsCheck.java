@@ -72,9 +72,11 @@ public final class RightsCheck {
         Published now = life.member().published();
         Replica replica = now.replica();
         AuthView view = replica.auth().view();
-        states.computeIfAbsent(
-                order(view),
-                _ -> new Seen(view, model(view), nanos, replica.store().revision()));
+        states.computeIfAbsent(order(view), order -> {
+            var later = states.higherEntry(order); // a pod's first entries are applied before it counts as a member
+            long reachedNanos = later == null ? nanos : later.getValue().nanos();
+            return new Seen(view, model(view), reachedNanos, replica.store().revision());
+        });
         Had had = new Had(order(now.auth()), replica);
         TreeMap<Long, Had> its = ofHosts.computeIfAbsent(life.host().number(), _ -> new TreeMap<>());
         if (its.isEmpty() || !its.lastEntry().getValue().equals(had)) its.put(nanos, had);

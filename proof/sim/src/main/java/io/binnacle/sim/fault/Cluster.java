@@ -291,6 +291,11 @@ public final class Cluster {
         return strays.contains(host);
     }
 
+    /** Whether a host that is out of service still runs, so that clients may be on it. */
+    public boolean hasLeavers() {
+        return !leaving.isEmpty();
+    }
+
     /** Whether a process is part of the present history. */
     public boolean belongs(Life life) {
         return orchestrator == null ? !isStray(life.host()) : orchestrator.isOfTheCluster(life);
