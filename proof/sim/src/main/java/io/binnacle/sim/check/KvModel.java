@@ -15,7 +15,7 @@ import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
-import io.binnacle.sim.client.KeyRange;
+import io.binnacle.sim.client.KeySpan;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -254,7 +254,7 @@ final class KvModel {
 
     /** The part of a state within a range. */
     static <V> NavigableMap<String, V> within(NavigableMap<String, V> state, ByteString key, ByteString rangeEnd) {
-        KeyRange range = KeyRange.of(key, rangeEnd);
+        KeySpan range = KeySpan.of(key, rangeEnd);
         return range.isEmpty() ? new TreeMap<>() : state.subMap(range.from(), true, range.to(), false);
     }
 }

@@ -10,7 +10,7 @@ import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.rpc.Status;
-import io.binnacle.sim.client.KeyRange;
+import io.binnacle.sim.client.KeySpan;
 import io.binnacle.sim.client.LeaseFact;
 import io.binnacle.sim.client.Operation;
 import io.binnacle.sim.world.Violation;
@@ -136,7 +136,7 @@ final class Refusals {
     private static boolean changes(Message request, ByteString key) {
         if (!(request instanceof DeleteRangeRequest delete))
             return request instanceof PutRequest put && put.getKey().equals(key);
-        KeyRange range = KeyRange.of(delete.getKey(), delete.getRangeEnd());
+        KeySpan range = KeySpan.of(delete.getKey(), delete.getRangeEnd());
         return !delete.getRangeEnd().equals(OPEN_END) && range.holds(KvHistory.name(key));
     }
 

@@ -6,7 +6,7 @@ import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleRevokePermissionRequest;
 import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
-import io.binnacle.sim.client.KeyRange;
+import io.binnacle.sim.client.KeySpan;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -78,14 +78,14 @@ record RightsModel(Set<RightsModel.Fact> facts) {
     /** Whether a user's roles cover a range; {@code doubt} for an empty one, which etcd decides by accident. */
     boolean covers(String user, Permission.Type type, ByteString key, ByteString end, boolean doubt) {
         if (isEmpty(key, end)) return doubt;
-        KeyRange asked = KeyRange.of(key, end);
+        KeySpan asked = KeySpan.of(key, end);
         String from = asked.from();
         for (String before = null; !from.equals(before); ) {
             before = from;
             for (Fact fact : facts) {
                 if (!(fact.detail instanceof Permission right) || !has(user, fact.role)) continue;
                 boolean fits = right.getPermType() == type || right.getPermType() == Permission.Type.READWRITE;
-                KeyRange granted = KeyRange.of(right.getKey(), right.getRangeEnd());
+                KeySpan granted = KeySpan.of(right.getKey(), right.getRangeEnd());
                 if (fits && granted.holds(from)) from = granted.to();
             }
         }
@@ -93,7 +93,7 @@ record RightsModel(Set<RightsModel.Fact> facts) {
     }
 
     private static boolean isEmpty(ByteString key, ByteString end) {
-        return key.isEmpty() || KeyRange.of(key, end).isEmpty();
+        return key.isEmpty() || KeySpan.of(key, end).isEmpty();
     }
 
     /** Whether this state accepts a request, if its caller may send it. */

@@ -2,7 +2,7 @@ package io.binnacle.sim.check;
 
 import io.binnacle.api.etcdserverpb.WatchCreateRequest.FilterType;
 import io.binnacle.api.mvccpb.Event;
-import io.binnacle.sim.client.KeyRange;
+import io.binnacle.sim.client.KeySpan;
 import io.binnacle.sim.client.WatchLog;
 import io.binnacle.sim.world.Violation;
 import java.util.List;
@@ -19,7 +19,7 @@ final class WatchCheck {
 
     private final KvHistory history;
     private final WatchLog log;
-    private final KeyRange range;
+    private final KeySpan range;
     /** The next expected change, as a revision and a position within it. All earlier changes have been received. */
     private long revision;
 
@@ -30,7 +30,7 @@ final class WatchCheck {
     private WatchCheck(KvHistory history, WatchLog log) {
         this.history = history;
         this.log = log;
-        this.range = KeyRange.of(log.request().getKey(), log.request().getRangeEnd());
+        this.range = KeySpan.of(log.request().getKey(), log.request().getRangeEnd());
         this.revision = log.fromRevision();
     }
 

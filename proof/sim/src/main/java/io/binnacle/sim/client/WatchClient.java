@@ -213,7 +213,7 @@ final class WatchClient extends Client {
 
         private void answered(Asked one, WatchResponse response) {
             WatchCreateRequest request = one.request();
-            boolean empty = KeyRange.of(request.getKey(), request.getRangeEnd()).isEmpty();
+            boolean empty = KeySpan.of(request.getKey(), request.getRangeEnd()).isEmpty();
             boolean invalid = empty || request.getStartRevision() < 0;
             boolean twice = request.getWatchId() != 0 && taken.containsKey(request.getWatchId());
             if (response.getCanceled() && invalid) {

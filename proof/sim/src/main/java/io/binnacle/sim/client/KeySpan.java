@@ -4,13 +4,13 @@ import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
 
 /** The keys from one up to another, as strings that sort in byte order. */
-public record KeyRange(String from, String to) {
+public record KeySpan(String from, String to) {
 
     /** As in requests, an empty end means a single key, and an end of one zero byte all keys from the start on. */
-    public static KeyRange of(ByteString key, ByteString end) {
+    public static KeySpan of(ByteString key, ByteString end) {
         String from = key.toString(StandardCharsets.ISO_8859_1);
         String to = end.toString(StandardCharsets.ISO_8859_1);
-        return new KeyRange(from, to.isEmpty() ? from + "\0" : to.equals("\0") ? "\uffff" : to);
+        return new KeySpan(from, to.isEmpty() ? from + "\0" : to.equals("\0") ? "\uffff" : to);
     }
 
     /** Whether it holds no key. */
