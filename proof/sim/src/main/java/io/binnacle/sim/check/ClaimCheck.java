@@ -1,6 +1,5 @@
 package io.binnacle.sim.check;
 
-import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.sim.client.Claim;
 import io.binnacle.sim.client.LeaseFact;
@@ -8,10 +7,8 @@ import io.binnacle.sim.world.Violation;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -37,7 +34,9 @@ public final class ClaimCheck {
                 .collect(Collectors.groupingBy(Claim::name))
                 .values()
                 .forEach(each -> oneAtATime(each, leasesEnd));
-        oldest(history, claims);
+        for (Claim claim : claims) {
+            if (!wasOldest(history, claim)) throw new Violation(NAME, "its key was not the oldest: " + claim);
+        }
     }
 
     private static void oneAtATime(List<Claim> claims, Map<Long, Long> leasesEnd) {
@@ -60,37 +59,15 @@ public final class ClaimCheck {
      * A lock response carries a revision at which its key was the oldest; a leader's key must have been the oldest at
      * some point.
      */
-    private static void oldest(KvHistory history, List<Claim> claims) {
-        Map<String, Map<String, Long>> queues = new HashMap<>();
-
-        Map<String, Set<Long>> firstAt = new HashMap<>();
-        for (Claim claim : claims) queues.put(queueOf(claim.key().toStringUtf8()), new HashMap<>());
+    private static boolean wasOldest(KvHistory history, Claim claim) {
+        String key = KvHistory.name(claim.key());
+        String prefix = key.substring(0, key.lastIndexOf('/') + 1);
         for (long revision = 2; revision <= history.revision(); revision++) {
-            for (Event event : history.changes(revision)) {
-                KeyValue pair = event.getKv();
-                String key = pair.getKey().toStringUtf8();
-                Map<String, Long> queue = queues.get(queueOf(key));
-                if (queue == null) continue;
-                if (event.getType() == Event.EventType.DELETE) {
-                    queue.remove(key);
-                } else {
-                    queue.put(key, pair.getCreateRevision());
-                }
-            }
-            for (Map<String, Long> queue : queues.values()) {
-                if (queue.isEmpty()) continue;
-                String first = Collections.min(queue.keySet(), Comparator.comparing(queue::get));
-                firstAt.computeIfAbsent(first, _ -> new HashSet<>()).add(revision);
-            }
+            if ((claim.revision() != 0 && claim.revision() != revision) || history.at(key, revision) == null) continue;
+            var queue = history.look(revision).subMap(prefix, prefix + "\uffff");
+            KeyValue oldest = Collections.min(queue.values(), Comparator.comparingLong(KeyValue::getCreateRevision));
+            if (oldest.getKey().equals(claim.key())) return true;
         }
-        for (Claim claim : claims) {
-            Set<Long> revisions = firstAt.get(claim.key().toStringUtf8());
-            boolean holds = revisions != null && (claim.revision() == 0 || revisions.contains(claim.revision()));
-            if (!holds) throw new Violation(NAME, "its key was not the oldest: " + claim);
-        }
-    }
-
-    private static String queueOf(String key) {
-        return key.substring(0, key.lastIndexOf('/') + 1);
+        return false;
     }
 }
