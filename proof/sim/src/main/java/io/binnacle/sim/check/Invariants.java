@@ -62,15 +62,18 @@ public final class Invariants {
         }
         // The founders' entries are the same in a restored cluster and on an empty member that is yet to be stopped.
         if (here.index() >= floor && now.appliedTerm() > 1 && (before == null || here.index() != before.index())) {
-            Applied state = new Applied(now.appliedTerm(), here.revision());
-            Applied other = applied.putIfAbsent(here.index(), state);
-            if (other != null && !other.equals(state)) {
-                throw new Violation(
-                        NAME,
-                        "entry " + here.index() + " led to " + state + " on host "
-                                + life.host().number() + ", to " + other + " elsewhere");
-            }
+            agree(NAME, life, "entry", here.index(), new Applied(now.appliedTerm(), here.revision()), applied);
         }
+    }
+
+    /** Checks that an entry or a revision has led to the same on this member as on the first that got there. */
+    static <T> void agree(String checker, Life life, String unit, long at, T here, Map<Long, T> known) {
+        T other = known.putIfAbsent(at, here);
+        if (other == null || other.equals(here)) return;
+        throw new Violation(
+                checker,
+                unit + " " + at + " led to " + here + " on host " + life.host().number() + ", to " + other
+                        + " elsewhere");
     }
 
     private boolean leads(long term, long member, boolean judges) {
@@ -99,13 +102,7 @@ public final class Invariants {
                 hash = 31 * hash + (event.put() ? 1 : 0);
             }
             Change change = new Change(hash, batch.events().size());
-            Change other = changes.putIfAbsent(batch.revision(), change);
-            if (other != null && !other.equals(change)) {
-                throw new Violation(
-                        NAME,
-                        "revision " + batch.revision() + " differs on host "
-                                + life.host().number());
-            }
+            agree(NAME, life, "revision", batch.revision(), change, changes);
         }
     }
 }

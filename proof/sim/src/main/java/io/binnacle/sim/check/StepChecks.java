@@ -75,14 +75,7 @@ public final class StepChecks {
         long index = member.published().appliedIndex();
         if (!rests(member, index) || Objects.equals(rested.put(life, index), index)) return;
         quorum.rests(life);
-        Held here = Held.of(member.published());
-        Held other = held.putIfAbsent(index, here);
-        if (other != null && !other.equals(here)) {
-            throw new Violation(
-                    "state",
-                    "entry " + index + " led to " + here + " on host "
-                            + life.host().number() + ", to " + other + " elsewhere");
-        }
+        Invariants.agree("state", life, "entry", index, Held.of(member.published()), held);
     }
 
     /** Whether a member's core, its state in memory and its database all stand at this entry. */
