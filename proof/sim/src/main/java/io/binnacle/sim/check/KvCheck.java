@@ -39,7 +39,6 @@ public final class KvCheck {
     /** The operation that produced each revision. */
     private final Map<Long, Operation> authors = new HashMap<>();
 
-    private final List<Operation> unknown = new ArrayList<>();
     private final List<LeaseEnd> leaseEnds = new ArrayList<>();
 
     /** The end of a lease, inferred from the deletion of its keys. */
@@ -72,20 +71,19 @@ public final class KvCheck {
         List<Operation> ofKeys = new ArrayList<>(operations);
         ofKeys.removeIf(each -> each.request() instanceof CompactionRequest);
         KvCheck check = new KvCheck(history, ofKeys, Arrays.copyOf(watchedNanos, (int) history.revision() + 1));
-        for (Operation operation : ofKeys) {
-            switch (operation.outcome()) {
-                case DONE -> check.place(operation);
-                case UNKNOWN -> {
-                    if (writes(operation.request())) check.unknown.add(operation);
-                }
-                case REFUSED -> {}
-            }
-        }
-        check.realTime();
+        List<Operation> done = check.with(Operation.Outcome.DONE);
+        done.forEach(check::place);
+        check.realTime(done);
         check.authorsOfTheRest((int) inherited + 1);
         Compactions.check(operations);
         List<LeaseFact.Gone> refused = Refusals.check(history, operations, check.seenNanos, check.authors);
         return new Findings(check.leaseEnds, refused, check.authors);
+    }
+
+    private List<Operation> with(Operation.Outcome outcome) {
+        List<Operation> chosen = new ArrayList<>(operations);
+        chosen.removeIf(each -> each.outcome() != outcome);
+        return chosen;
     }
 
     private static boolean writes(Message request) {
@@ -153,11 +151,8 @@ public final class KvCheck {
      * Checks real-time order: an operation cannot precede anything that returned before it was called, and a write must
      * come strictly after.
      */
-    private void realTime() {
-        List<Operation> done = new ArrayList<>();
-        for (Operation operation : operations) {
-            if (operation.outcome() != Operation.Outcome.DONE) continue;
-            done.add(operation);
+    private void realTime(List<Operation> done) {
+        for (Operation operation : done) {
             int revision = (int) Records.revision(operation);
             seenNanos[revision] = Math.min(seenNanos[revision], operation.returnedNanos());
         }
@@ -188,6 +183,8 @@ public final class KvCheck {
      * the end of a lease.
      */
     private void authorsOfTheRest(int first) {
+        List<Operation> unknown = with(Operation.Outcome.UNKNOWN);
+        unknown.removeIf(each -> !writes(each.request()));
         Map<Operation, Integer> takenBy = new HashMap<>();
         Map<Integer, List<Operation>> candidates = new HashMap<>();
         for (int revision = first; revision <= history.revision(); revision++) {
@@ -218,8 +215,7 @@ public final class KvCheck {
 
     /** Describes a rejected operation that would otherwise explain the revision. */
     private String refused(int revision) {
-        for (Operation operation : operations) {
-            if (operation.outcome() != Operation.Outcome.REFUSED) continue;
+        for (Operation operation : with(Operation.Outcome.REFUSED)) {
             KvModel.Effect effect = KvModel.judge(operation.request(), history, revision - 1L);
             if (same(effect.events(), history.changes(revision))) return ", which was refused: " + operation;
         }
