@@ -61,24 +61,19 @@ public final class KvHistory {
         String key = name(event.getKv().getKey());
         KeyValue before = at(key, revision);
         KeyValue after = event.getKv();
-        if (after.getModRevision() != revision) wrong(revision, event, before);
+        boolean put = event.getType() == Event.EventType.PUT;
+        long create = before == null ? revision : before.getCreateRevision();
+        long version = before == null ? 1 : before.getVersion() + 1;
+        boolean follows = put ? after.getCreateRevision() == create && after.getVersion() == version : before != null;
         KeyValue atStart = after.getCreateRevision() == revision ? null : at(key, revision - 1);
-        if (event.hasPrevKv() ? !event.getPrevKv().equals(atStart) : atStart != null) wrong(revision, event, before);
-        if (event.getType() == Event.EventType.PUT) {
-            long create = before == null ? revision : before.getCreateRevision();
-            long version = before == null ? 1 : before.getVersion() + 1;
-            if (after.getCreateRevision() != create || after.getVersion() != version) wrong(revision, event, before);
-        } else if (before == null) {
-            wrong(revision, event, before);
+        boolean showsPrevious = event.hasPrevKv() ? event.getPrevKv().equals(atStart) : atStart == null;
+        if (after.getModRevision() != revision || !follows || !showsPrevious) {
+            throw new Violation(
+                    "history",
+                    "at revision " + revision + " event " + event + " is inconsistent with the previous state "
+                            + before);
         }
-        keys.computeIfAbsent(key, _ -> new TreeMap<>())
-                .put(revision, event.getType() == Event.EventType.PUT ? after : null);
-    }
-
-    private static void wrong(long revision, Event event, @Nullable KeyValue before) {
-        throw new Violation(
-                "history",
-                "at revision " + revision + " event " + event + " is inconsistent with the previous state " + before);
+        keys.computeIfAbsent(key, _ -> new TreeMap<>()).put(revision, put ? after : null);
     }
 
     /** The key-value pair at a revision; null if the key did not exist. */

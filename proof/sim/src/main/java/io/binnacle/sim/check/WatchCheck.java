@@ -31,7 +31,6 @@ final class WatchCheck {
         this.history = history;
         this.log = log;
         this.range = KeySpan.of(log.request().getKey(), log.request().getRangeEnd());
-        this.revision = log.fromRevision();
     }
 
     /** Checks a watcher's log. It must be whole if the watcher had time to receive everything. */
@@ -39,7 +38,7 @@ final class WatchCheck {
         boolean whole = hadTime && !log.mayEnd;
         if (whole && log.fromRevision() == 0) throw new Violation(NAME, log.name() + " was never created");
         WatchCheck check = new WatchCheck(history, log);
-        check.seek();
+        check.seek(log.fromRevision(), 0);
         long compactedAt = 0;
         for (WatchLog.Heard heard : log.heard()) {
             check.heard++;
@@ -52,7 +51,7 @@ final class WatchCheck {
                         check.wrong("compaction " + compacted + " after " + compactedAt, null);
                     }
                     compactedAt = compacted;
-                    check.skipTo(compacted);
+                    if (check.revision < compacted) check.seek(compacted, 0);
                 }
             }
         }
@@ -61,11 +60,7 @@ final class WatchCheck {
 
     /** A watcher that loses its stream between fragments requests its last revision again and receives all of it. */
     private void goOn(long from) {
-        if (unfinished && from <= revision) {
-            revision = from;
-            place = 0;
-            seek();
-        }
+        if (unfinished && from <= revision) seek(from, 0);
     }
 
     private void hear(WatchLog.Events events) {
@@ -77,8 +72,7 @@ final class WatchCheck {
             if (events.headerRevision() < revision) {
                 wrong("header revision " + events.headerRevision() + " below", expected);
             }
-            place++;
-            seek();
+            seek(revision, place + 1);
         }
         unfinished = events.fragment();
         Event following = next();
@@ -100,21 +94,14 @@ final class WatchCheck {
         if (missing != null && revision <= upTo) wrong("progress " + upTo + " ahead of", missing);
     }
 
-    private void skipTo(long compacted) {
-        if (revision >= compacted) return;
-        revision = compacted;
-        place = 0;
-        seek();
-    }
-
-    /** Advances to the next change in the range. */
-    private void seek() {
-        while (revision <= history.revision()) {
+    /** Moves to the first change in the range, from this position within this revision on. */
+    private void seek(long fromRevision, int fromPlace) {
+        place = fromPlace;
+        for (revision = fromRevision; revision <= history.revision(); revision++) {
             List<Event> changes = history.changes(revision);
             for (; place < changes.size(); place++) {
                 if (wants(changes.get(place))) return;
             }
-            revision++;
             place = 0;
         }
     }
