@@ -6,6 +6,7 @@ import io.binnacle.api.etcdserverpb.SnapshotResponse;
 import io.binnacle.backend.BackendConfig;
 import io.binnacle.backend.BoltBackend;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Digests;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltOptions;
@@ -33,8 +34,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -83,7 +82,7 @@ public record Backup(Bytes database, HashKVResponse hash) {
         }
         Bytes database = Bytes.of(saved).slice(0, length);
         try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(database.toByteArray());
+            byte[] digest = Digests.sha256().digest(database.toByteArray());
             if (!Arrays.equals(digest, Arrays.copyOfRange(saved, length, saved.length))) {
                 throw new Violation("snapshot", "a saved snapshot does not match its digest");
             }
@@ -92,8 +91,6 @@ public record Backup(Bytes database, HashKVResponse hash) {
             return new Backup(database, hash(disk));
         } catch (IOException | UncheckedIOException | BoltException | IllegalStateException unusable) {
             throw new Violation("snapshot", "a saved snapshot cannot be used: " + unusable.getMessage(), unusable);
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this JDK has no SHA-256", missing);
         }
     }
 

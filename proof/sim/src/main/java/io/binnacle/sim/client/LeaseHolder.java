@@ -81,7 +81,8 @@ abstract class LeaseHolder extends Client {
             if (answer instanceof Answer.Answered<LeaseGrantResponse>(var granted)) {
                 records.completed(ClientKind.LEASES);
                 records.leases.add(new LeaseFact.Promised(lease, sent, granted.getTTL()));
-                records.leaseLives(id, true);
+                records.liveLeases.add(id);
+                records.granted.add(id);
                 then.accept(lease, granted.getTTL());
             } else if (answer.toString().contains("lease already exists")) {
                 throw new Violation("lease", "the id " + id + " is free, but: " + answer);
@@ -119,7 +120,7 @@ abstract class LeaseHolder extends Client {
     }
 
     final void gone(long lease, String how) {
-        records.leaseLives(id, false);
+        records.liveLeases.remove(Long.valueOf(id));
         records.leases.add(new LeaseFact.Gone(lease, world.now(), how));
         next();
     }

@@ -40,7 +40,7 @@ public final class Records {
     /** The ids of all leases that were granted, and first one that never is. */
     final List<Long> granted = new ArrayList<>(List.of(NOBODYS_ID));
 
-    private final List<Long> liveLeases = new ArrayList<>();
+    final List<Long> liveLeases = new ArrayList<>();
     private long seenRevision = 1;
     private final Map<ClientKind, Integer> completed = new EnumMap<>(ClientKind.class);
     private boolean calm;
@@ -97,15 +97,6 @@ public final class Records {
     /** The newest revision in any response about keys. */
     public long seenRevision() {
         return seenRevision;
-    }
-
-    void leaseLives(long id, boolean lives) {
-        if (lives) {
-            liveLeases.add(id);
-            granted.add(id);
-        } else {
-            liveLeases.remove(Long.valueOf(id));
-        }
     }
 
     /** Whether any lease may still exist. */
