@@ -36,9 +36,8 @@ final class WatchCheck {
     /** Checks a watcher's log. It must be whole if the watcher had time to receive everything. */
     static void check(KvHistory history, WatchLog log, boolean hadTime) {
         boolean whole = hadTime && !log.mayEnd;
-        if (whole && log.fromRevision() == 0) throw new Violation(NAME, log.name() + " was never created");
+        if (whole && log.heard().isEmpty()) throw new Violation(NAME, log.name() + " was never created");
         WatchCheck check = new WatchCheck(history, log);
-        check.seek(log.fromRevision(), 0);
         long compactedAt = 0;
         for (WatchLog.Heard heard : log.heard()) {
             check.heard++;
@@ -60,7 +59,8 @@ final class WatchCheck {
 
     /** A watcher that loses its stream between fragments requests its last revision again and receives all of it. */
     private void goOn(long from) {
-        if (unfinished && from <= revision) seek(from, 0);
+        boolean first = heard == 1;
+        if (first || (unfinished && from <= revision)) seek(from, 0);
     }
 
     private void hear(WatchLog.Events events) {

@@ -30,7 +30,6 @@ public final class WatchLog {
     private final WatchCreateRequest request;
     private final List<Heard> heard = new ArrayList<>();
     private long nextRevision;
-    private long fromRevision;
 
     /** Whether it may end before the history does, since its client has cancelled it or may lack the permission. */
     public boolean mayEnd;
@@ -45,10 +44,7 @@ public final class WatchLog {
     public void add(Heard one) {
         heard.add(one);
         switch (one) {
-            case Created(long from) -> {
-                if (fromRevision == 0) fromRevision = from;
-                nextRevision = Math.max(nextRevision, from);
-            }
+            case Created(long from) -> nextRevision = Math.max(nextRevision, from);
             case Events events -> {
                 long last = events.events().getLast().getKv().getModRevision();
                 nextRevision = Math.max(nextRevision, events.fragment() ? last : last + 1);
@@ -73,11 +69,6 @@ public final class WatchLog {
     /** Its range, its filters, and whether events include the previous pair. */
     public WatchCreateRequest request() {
         return request;
-    }
-
-    /** The first revision the watcher must receive; 0 until it is first created. */
-    public long fromRevision() {
-        return fromRevision;
     }
 
     /** The first revision not yet received. */
