@@ -13,7 +13,6 @@ import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.base.Check;
 import io.binnacle.sim.client.LeaseFact;
 import io.binnacle.sim.client.Operation;
-import io.binnacle.sim.client.Records;
 import io.binnacle.sim.world.Violation;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -92,7 +91,7 @@ public final class KvCheck {
 
     /** Locates a response in the history and compares it with the model's. */
     private void place(Operation operation) {
-        long revision = Records.revision(operation);
+        long revision = operation.revision();
         if (revision < 1 || revision > history.revision()) {
             throw new Violation(
                     NAME,
@@ -153,7 +152,7 @@ public final class KvCheck {
      */
     private void realTime(List<Operation> done) {
         for (Operation operation : done) {
-            int revision = (int) Records.revision(operation);
+            int revision = (int) operation.revision();
             seenNanos[revision] = Math.min(seenNanos[revision], operation.returnedNanos());
         }
         for (int revision = seenNanos.length - 2; revision >= 0; revision--) {
@@ -163,7 +162,7 @@ public final class KvCheck {
         int atLeast = 1; // the latest revision seen before the call
         for (Operation operation : done) {
             while (atLeast + 1 < seenNanos.length && seenNanos[atLeast + 1] < operation.calledNanos()) atLeast++;
-            int revision = (int) Records.revision(operation);
+            int revision = (int) operation.revision();
             boolean wrote = authors.get((long) revision) == operation;
             if (wrote && seenNanos[revision] < operation.calledNanos()) {
                 throw new Violation(NAME, "its revision was seen before it was called: " + operation);

@@ -111,7 +111,7 @@ public final class KvHistory {
     /** The pairs of a range at a revision, in the order of their keys. */
     List<KeyValue> pairs(ByteString key, ByteString rangeEnd, long revision) {
         List<KeyValue> pairs = new ArrayList<>();
-        for (var versions : KvModel.within(keys, key, rangeEnd).values()) {
+        for (var versions : KvModel.within(keys, key, rangeEnd)) {
             var version = versions.floorEntry(revision);
             if (version != null && version.getValue() != null) pairs.add(version.getValue());
         }

@@ -21,7 +21,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -137,8 +136,7 @@ final class KvModel {
 
     private DeleteRangeResponse delete(DeleteRangeRequest delete) {
         DeleteRangeResponse.Builder response = DeleteRangeResponse.newBuilder();
-        List<KeyValue> found =
-                List.copyOf(within(state, delete.getKey(), delete.getRangeEnd()).values());
+        List<KeyValue> found = List.copyOf(within(state, delete.getKey(), delete.getRangeEnd()));
         for (KeyValue pair : found) {
             state.remove(KvHistory.name(pair.getKey()));
             Event.Builder event = Event.newBuilder().setType(Event.EventType.DELETE);
@@ -153,7 +151,7 @@ final class KvModel {
         refused |= range.getRevision() >= revision;
         Collection<KeyValue> found = range.getRevision() > 0
                 ? history.pairs(range.getKey(), range.getRangeEnd(), range.getRevision())
-                : within(state, range.getKey(), range.getRangeEnd()).values();
+                : within(state, range.getKey(), range.getRangeEnd());
         RangeResponse.Builder response = RangeResponse.newBuilder().setCount(found.size());
         if (range.getCountOnly()) return response.build();
         List<KeyValue> wanted = new ArrayList<>(found);
@@ -226,8 +224,7 @@ final class KvModel {
      * has no value.
      */
     private boolean holds(Compare compare) {
-        Collection<KeyValue> pairs =
-                within(state, compare.getKey(), compare.getRangeEnd()).values();
+        Collection<KeyValue> pairs = within(state, compare.getKey(), compare.getRangeEnd());
         if (pairs.isEmpty()) {
             return compare.getTarget() != Compare.CompareTarget.VALUE && holds(compare, KeyValue.getDefaultInstance());
         }
@@ -252,9 +249,9 @@ final class KvModel {
         };
     }
 
-    /** The part of a state within a range. */
-    static <V> NavigableMap<String, V> within(NavigableMap<String, V> state, ByteString key, ByteString rangeEnd) {
+    /** The values of a state within a range, in the order of their keys. */
+    static <V> Collection<V> within(NavigableMap<String, V> state, ByteString key, ByteString rangeEnd) {
         KeySpan range = KeySpan.of(key, rangeEnd);
-        return range.isEmpty() ? new TreeMap<>() : state.subMap(range.from(), true, range.to(), false);
+        return range.isEmpty() ? List.of() : state.subMap(range.from(), range.to()).values();
     }
 }

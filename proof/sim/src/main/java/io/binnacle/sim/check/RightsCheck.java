@@ -18,7 +18,6 @@ import io.binnacle.sim.check.RightsModel.Asked;
 import io.binnacle.sim.check.RightsModel.Fact;
 import io.binnacle.sim.client.Access;
 import io.binnacle.sim.client.Operation;
-import io.binnacle.sim.client.Records;
 import io.binnacle.sim.client.Requests;
 import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.Violation;
@@ -160,7 +159,7 @@ public final class RightsCheck {
         long revision = linearizable
                         && call.streamedFrom() == 0
                         && !RightsModel.name(call.request()).startsWith("Auth")
-                ? Records.revision(call)
+                ? call.revision()
                 : 0;
         if (call.response() instanceof WatchResponse watch && watch.getEventsCount() > 0)
             revision = watch.getEventsList().getLast().getKv().getModRevision();
@@ -267,7 +266,7 @@ public final class RightsCheck {
 
     /** The keys that a lease had just before a call's revision, and still had after it unless the call has ended it. */
     private Stream<ByteString> keys(long lease, Operation call, KvHistory history) {
-        long revision = Math.clamp(Records.revision(call), 1, history.revision());
+        long revision = Math.clamp(call.revision(), 1, history.revision());
         boolean ends = call.request() instanceof LeaseRevokeRequest
                 && leaseEnds.contains(new KvCheck.LeaseEnd(lease, revision));
         return history.look(Math.max(1, revision - 1)).values().stream()

@@ -2,6 +2,7 @@ package io.binnacle.sim.client;
 
 import com.google.protobuf.Message;
 import io.binnacle.api.etcdserverpb.RangeStreamResponse;
+import io.binnacle.api.etcdserverpb.ResponseHeader;
 import io.binnacle.base.Code;
 import io.binnacle.rpc.Status;
 import java.util.Set;
@@ -103,6 +104,13 @@ public final class Operation {
     /** The response; null if none was received. */
     public @Nullable Message response() {
         return response;
+    }
+
+    /** The revision in the response's header; 0 if there is no response. */
+    public long revision() {
+        if (response == null) return 0;
+        var header = response.getDescriptorForType().findFieldByName("header");
+        return ((ResponseHeader) response.getField(header)).getRevision();
     }
 
     /** The error status; null if the operation succeeded or never finished. */

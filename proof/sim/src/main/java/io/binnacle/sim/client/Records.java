@@ -1,8 +1,6 @@
 package io.binnacle.sim.client;
 
-import com.google.protobuf.Message;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
-import io.binnacle.api.etcdserverpb.ResponseHeader;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -82,16 +80,7 @@ public final class Records {
 
     void completed(Operation operation) {
         completed(ClientKind.KEYS);
-        seenRevision = Math.max(seenRevision, revision(operation));
-    }
-
-    /** The revision in the response header. */
-    public static long revision(Operation operation) {
-        Message response = operation.response();
-        if (response == null) return 0;
-        return ((ResponseHeader)
-                        response.getField(response.getDescriptorForType().findFieldByName("header")))
-                .getRevision();
+        seenRevision = Math.max(seenRevision, operation.revision());
     }
 
     /** The newest revision in any response about keys. */

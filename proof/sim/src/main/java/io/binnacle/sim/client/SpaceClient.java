@@ -93,7 +93,7 @@ final class SpaceClient extends Client {
                 DeleteRangeRequest.newBuilder().setKey(FROM).setRangeEnd(TO).build();
         operate(anybody(), Rpc.delete(), request, deleted -> {
             if (deleted.outcome() == Operation.Outcome.DONE) {
-                later(() -> compact(knownNanos, Records.revision(deleted)));
+                later(() -> compact(knownNanos, deleted.revision()));
             } else {
                 later(() -> delete(knownNanos));
             }

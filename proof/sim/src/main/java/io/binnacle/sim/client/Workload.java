@@ -132,7 +132,7 @@ public final class Workload {
     /** Makes one put as a new client, and passes on its revision, or 0 if that is not known. */
     public void put(PutRequest request, LongConsumer then) {
         Client client = new Client(this, "one-put", 4 * Client.SECOND) {};
-        client.operate(client.anybody(), Rpc.put(), request, put -> then.accept(Records.revision(put)));
+        client.operate(client.anybody(), Rpc.put(), request, put -> then.accept(put.revision()));
     }
 
     /** How many clients of a kind run. Many lean workloads do without the kind, and the others have half. */
