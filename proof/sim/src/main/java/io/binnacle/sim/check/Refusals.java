@@ -10,6 +10,7 @@ import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.rpc.Status;
+import io.binnacle.sim.client.Endings;
 import io.binnacle.sim.client.KeySpan;
 import io.binnacle.sim.client.LeaseFact;
 import io.binnacle.sim.client.Operation;
@@ -33,13 +34,7 @@ final class Refusals {
     private static final String COMPACTED = "etcdserver: mvcc: required revision has been compacted";
     private static final String FUTURE = "etcdserver: mvcc: required revision is a future revision";
     private static final String NO_KEY = "etcdserver: key not found";
-    private static final String NO_LEASE = "etcdserver: requested lease not found";
-    private static final String NO_USER = "etcdserver: user name is empty";
-    private static final String OLD_RIGHTS = "etcdserver: revision of auth store is old";
-    private static final String LEARNER = "etcdserver: rpc not supported for learner";
-
     private static final String DENIED = "etcdserver: permission denied";
-    private static final String UNKNOWN_USER = "etcdserver: user name not found";
     private static final String BAD_TOKEN = "etcdserver: invalid auth token";
     private static final String STREAM_SORT = "RangeStream does not support custom sort orders";
     private static final String STREAM_FILTER = "RangeStream does not support revision filters";
@@ -69,7 +64,7 @@ final class Refusals {
             boolean right = switch (status.message()) {
                 case COMPACTED -> !compactable(operation).isEmpty();
                 case FUTURE -> mayLieAhead(operation, seenNanos);
-                case NO_LEASE -> {
+                case Endings.NO_LEASE -> {
                     Set<Long> leases = leases(operation.request());
                     if (leases.size() == 1) {
                         gone.add(new LeaseFact.Gone(
@@ -78,15 +73,15 @@ final class Refusals {
                     yield !leases.isEmpty();
                 }
                 case NO_KEY -> mayLackKeys(history, operation, seenNanos, authors);
-                case NO_USER -> true; // auth was enabled while it was in flight
-                case OLD_RIGHTS -> true; // users or permissions changed while it was in flight
-                case DENIED, UNKNOWN_USER, BAD_TOKEN -> true; // only guests get these, and RightsCheck judges them
+                case Endings.NO_USER -> true; // auth was enabled while it was in flight
+                case Endings.OLD_RIGHTS -> true; // users or permissions changed while it was in flight
+                case DENIED, Endings.UNKNOWN_USER, BAD_TOKEN -> true; // only guests get these, and RightsCheck judges them
                 case STREAM_SORT ->
                     operation.request() instanceof RangeRequest range
                             && range.getSortOrderValue() > 0
                             && (range.getSortOrderValue() > 1 || range.getSortTargetValue() > 0);
                 case STREAM_FILTER -> operation.request() instanceof RangeRequest range && KvModel.isFiltered(range);
-                case LEARNER -> true; // the client verified that the host was a learner
+                case Endings.OF_LEARNERS -> true; // the client verified that the host was a learner
                 default -> false;
             };
             if (!right) throw new Violation(NAME, "rejected without cause: " + operation);

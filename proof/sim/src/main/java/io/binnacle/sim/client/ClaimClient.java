@@ -17,6 +17,7 @@ import io.binnacle.api.v3lockpb.UnlockResponse;
 import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Acquires a lock or campaigns, with a new lease each time, holds the claim for a while, and releases it in one of
@@ -67,8 +68,15 @@ final class ClaimClient extends LeaseHolder {
         return key;
     }
 
-    private long patience() {
-        return SECOND + random.nextLong(8 * SECOND);
+    /** Waits a while for a claim, and gives up its lease if it does not come. */
+    private <T extends Message> void await(long lease, Method<Message, T> method, Message request, Consumer<T> then) {
+        send(method, request, SECOND + random.nextLong(8 * SECOND), response -> {
+            if (response == null) {
+                letGo(lease);
+            } else {
+                then.accept(response);
+            }
+        });
     }
 
     private static <T extends Message> Method<Message, T> method(String path, Parser<T> parser) {
@@ -79,11 +87,7 @@ final class ClaimClient extends LeaseHolder {
         ByteString key = enter(LOCK, lease, ByteString.EMPTY);
         LockRequest request =
                 LockRequest.newBuilder().setName(LOCK).setLease(lease).build();
-        send(method("/v3lockpb.Lock/Lock", LockResponse.parser()), request, patience(), locked -> {
-            if (locked == null) {
-                letGo(lease);
-                return;
-            }
+        await(lease, method("/v3lockpb.Lock/Lock", LockResponse.parser()), request, locked -> {
             var unlock = UnlockRequest.newBuilder().setKey(locked.getKey()).build();
             Claim claim = new Claim("lock", key, lease, locked.getHeader().getRevision(), world.now());
             hold(claim, method("/v3lockpb.Lock/Unlock", UnlockResponse.parser()), unlock);
@@ -98,11 +102,7 @@ final class ClaimClient extends LeaseHolder {
                 .setLease(lease)
                 .setValue(value)
                 .build();
-        send(method("/v3electionpb.Election/Campaign", CampaignResponse.parser()), request, patience(), won -> {
-            if (won == null) {
-                letGo(lease);
-                return;
-            }
+        await(lease, method("/v3electionpb.Election/Campaign", CampaignResponse.parser()), request, won -> {
             var resign = ResignRequest.newBuilder().setLeader(won.getLeader()).build();
             Claim claim = new Claim("lead", key, lease, 0, world.now());
             hold(claim, method("/v3electionpb.Election/Resign", ResignResponse.parser()), resign);

@@ -11,7 +11,7 @@ import java.util.Set;
  * The statuses a call may end with under any fault. Whether the state has rightly refused a request
  * depends on concurrent events, and is checked at the end.
  */
-final class Endings {
+public final class Endings {
 
     /** Transient errors that etcd reports with code UNKNOWN; a retry may succeed. */
     private static final Set<String> MOMENTARY = Set.of(
@@ -21,10 +21,13 @@ final class Endings {
             "etcdserver: re-configuration failed due to not enough started members",
             "etcdserver: request timed out, leader transfer took too long");
 
-    private static final String OF_LEARNERS = "etcdserver: rpc not supported for learner";
-    private static final String OLD_RIGHTS = "etcdserver: revision of auth store is old";
+    public static final String OF_LEARNERS = "etcdserver: rpc not supported for learner";
+    public static final String OLD_RIGHTS = "etcdserver: revision of auth store is old";
     // sent before auth was enabled, applied after
-    private static final String NO_USER = "etcdserver: user name is empty";
+    public static final String NO_USER = "etcdserver: user name is empty";
+    public static final String UNKNOWN_USER = "etcdserver: user name not found";
+    public static final String NO_LEASE = "etcdserver: requested lease not found";
+
     private static final String NO_SPACE = "etcdserver: mvcc: database space exceeded";
     // disk failure, or a snapshot was received
     private static final String WITHOUT_DISK = "defragmentation ended early";
@@ -33,7 +36,6 @@ final class Endings {
             "reading the database: the transfer was too slow: the pages that it held would have filled the quota";
     // a half-sent watch response cannot be completed; clients resume on a new stream
     private static final String OVERTAKEN = "mvcc: compacted while the events were being sent";
-    private static final String NO_LEASE = "etcdserver: requested lease not found";
     private static final String REVOKE = "/etcdserverpb.Lease/LeaseRevoke";
     private static final String SNAPSHOT = "/etcdserverpb.Maintenance/Snapshot";
     /** Methods for which these clients' requests are always valid, except when revoking a lease that is gone. */
@@ -51,7 +53,7 @@ final class Endings {
     static boolean denies(Status status) {
         return status.code() == Code.PERMISSION_DENIED
                 || status.code() == Code.UNAUTHENTICATED
-                || status.message().equals("etcdserver: user name not found");
+                || status.message().equals(UNKNOWN_USER);
     }
 
     /** Checks the final status that a host returned for a call. */
