@@ -252,6 +252,8 @@ final class KvModel {
     /** The values of a state within a range, in the order of their keys. */
     static <V> Collection<V> within(NavigableMap<String, V> state, ByteString key, ByteString rangeEnd) {
         KeySpan range = KeySpan.of(key, rangeEnd);
-        return range.isEmpty() ? List.of() : state.subMap(range.from(), range.to()).values();
+        return range.isEmpty()
+                ? List.of()
+                : state.subMap(range.from(), range.to()).values();
     }
 }

@@ -75,7 +75,8 @@ final class Refusals {
                 case NO_KEY -> mayLackKeys(history, operation, seenNanos, authors);
                 case Endings.NO_USER -> true; // auth was enabled while it was in flight
                 case Endings.OLD_RIGHTS -> true; // users or permissions changed while it was in flight
-                case DENIED, Endings.UNKNOWN_USER, BAD_TOKEN -> true; // only guests get these, and RightsCheck judges them
+                case DENIED, Endings.UNKNOWN_USER, BAD_TOKEN ->
+                    true; // only guests get these, and RightsCheck judges them
                 case STREAM_SORT ->
                     operation.request() instanceof RangeRequest range
                             && range.getSortOrderValue() > 0
