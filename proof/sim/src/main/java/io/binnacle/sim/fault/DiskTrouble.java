@@ -3,6 +3,7 @@ package io.binnacle.sim.fault;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.io.sim.DiskOperation.Kind;
+import io.binnacle.io.sim.SimDisk;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Set;
@@ -25,7 +26,7 @@ final class DiskTrouble implements DiskFault.Plan {
     private static final Set<Kind> TAKE_SPACE = EnumSet.of(Kind.WRITE, Kind.ALLOCATE, Kind.CREATE);
 
     /** What a disk is set to do. Of two that are armed, the later constant prevails. */
-    private enum Failure {
+    enum Failure {
         NONE,
         FULL,
         SYNC,
@@ -83,13 +84,9 @@ final class DiskTrouble implements DiskFault.Plan {
         flipped = null;
     }
 
-    /** The flip to check at the next start; null if no bit was flipped since the last start. */
-    @Nullable
-    BitFlip unjudged() {
-        return unjudged;
-    }
-
-    void judged() {
+    /** Checks the log that a process has opened, if a bit was flipped since the last start. */
+    void judgeFlip(SimDisk disk) {
+        if (unjudged != null) unjudged.judge(disk);
         unjudged = null;
     }
 
@@ -98,26 +95,11 @@ final class DiskTrouble implements DiskFault.Plan {
         slowSyncNanos = random.nextBoolean() ? 0 : random.nextLong(SLOW_NANOS_MAX);
     }
 
-    private void arm(Failure failure, int after) {
+    /** Lets so many operations of its kind succeed before the failure. */
+    void arm(Failure failure, int after) {
         if (failure.compareTo(armed) > 0) armed = failure;
         remaining = after;
         counted = _ -> true;
-    }
-
-    void full(int after) {
-        arm(Failure.FULL, after);
-    }
-
-    void failSync(int after) {
-        arm(Failure.SYNC, after);
-    }
-
-    void failPower(int after) {
-        arm(Failure.POWER, after);
-    }
-
-    void killProcess(int after) {
-        arm(Failure.PROCESS, after);
     }
 
     /**
@@ -127,10 +109,10 @@ final class DiskTrouble implements DiskFault.Plan {
     void killProcessOnCue() {
         if (random.nextInt(3) == 0) {
             cue = DiskTrouble::writesMetaPage;
-            killProcess(0);
+            arm(Failure.PROCESS, 0);
         } else {
             cue = operation -> operation.kind() == Kind.RENAME;
-            killProcess(random.nextBoolean() ? 0 : random.nextInt(AFTER_RENAME_MAX));
+            arm(Failure.PROCESS, random.nextBoolean() ? 0 : random.nextInt(AFTER_RENAME_MAX));
         }
     }
 
@@ -143,13 +125,13 @@ final class DiskTrouble implements DiskFault.Plan {
         Path unsynced = first != null && first.kind() == Kind.SYNC ? first.path() : null;
         if (unsynced != null && unsynced.endsWith("db")) {
             cue = operation -> writesDatabase(operation) && !writesMetaPage(operation);
-            failPower(random.nextInt(3));
+            arm(Failure.POWER, random.nextInt(3));
         } else if (unsynced != null && random.nextBoolean()) {
-            failPower(0);
+            arm(Failure.POWER, 0);
             counted = operation ->
                     operation.kind() == Kind.SYNC && operation.path().equals(unsynced);
         } else {
-            failPower(random.nextInt(OPERATIONS_ON_CACHE_MAX));
+            arm(Failure.POWER, random.nextInt(OPERATIONS_ON_CACHE_MAX));
         }
     }
 
@@ -166,16 +148,12 @@ final class DiskTrouble implements DiskFault.Plan {
         Kind start = random.nextInt(4) == 0 ? Kind.CREATE : Kind.RENAME;
         cue = operation -> operation.kind() == start && receives(operation);
         boolean atSync = random.nextBoolean(); // which leaves a write in the cache alone
-        killProcess(random.nextInt(atSync ? 4 : 2 * AFTER_RENAME_MAX));
+        arm(Failure.PROCESS, random.nextInt(atSync ? 4 : 2 * AFTER_RENAME_MAX));
         if (atSync) counted = operation -> operation.kind() == Kind.SYNC;
     }
 
     private static boolean receives(DiskOperation operation) {
         return String.valueOf(operation.path().getFileName()).startsWith("tmp");
-    }
-
-    void refuseReads(int after) {
-        arm(Failure.READ, after);
     }
 
     /** Makes the next sync take very long, unless this is cleared first. */

@@ -4,6 +4,7 @@ import io.binnacle.base.Check;
 import io.binnacle.io.Agent;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.raft.Message;
+import io.binnacle.sim.fault.DiskTrouble.Failure;
 import io.binnacle.sim.world.ClientLink;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
@@ -179,9 +180,7 @@ public final class Faults {
     }
 
     DiskTrouble trouble(Host host) {
-        DiskTrouble trouble = troubles.get(host);
-        if (trouble == null) throw new IllegalStateException("unknown host " + host.number());
-        return trouble;
+        return Check.present(troubles.get(host));
     }
 
     private Host victim() {
@@ -198,12 +197,12 @@ public final class Faults {
         boolean done = switch (kind) {
             case KILL -> kill(host, false);
             case POWER_LOSS -> kill(host, true);
-            case POWER_LOSS_AT_WRITE -> arm(host, trouble -> trouble.failPower(random.nextInt(30)));
+            case POWER_LOSS_AT_WRITE -> arm(host, trouble -> trouble.arm(Failure.POWER, random.nextInt(30)));
             case KILL_AT_WRITE -> killAtWrite(host);
-            case UNREADABLE -> arm(host, trouble -> trouble.refuseReads(random.nextInt(20)));
+            case UNREADABLE -> arm(host, trouble -> trouble.arm(Failure.READ, random.nextInt(20)));
             case LONG_SYNC -> hang(host);
-            case DISK_FULL -> arm(host, trouble -> trouble.full(random.nextInt(20)));
-            case FAILED_SYNC -> arm(host, trouble -> trouble.failSync(random.nextInt(10)));
+            case DISK_FULL -> arm(host, trouble -> trouble.arm(Failure.FULL, random.nextInt(20)));
+            case FAILED_SYNC -> arm(host, trouble -> trouble.arm(Failure.SYNC, random.nextInt(10)));
             case STOP -> stop(host);
             case PLANNED_STOP -> depart(host);
             case BLACKOUT -> random.nextInt(3) == 0 && blackout();
@@ -315,7 +314,7 @@ public final class Faults {
         return switch (random.nextInt(4)) {
             case 0 -> arm(host, DiskTrouble::killProcessAtSnapshot) && network.isolate(host); // so that it needs one
             case 1, 2 -> arm(host, DiskTrouble::killProcessOnCue);
-            default -> arm(host, trouble -> trouble.killProcess(random.nextInt(60)));
+            default -> arm(host, trouble -> trouble.arm(Failure.PROCESS, random.nextInt(60)));
         };
     }
 
@@ -456,11 +455,7 @@ public final class Faults {
 
     /** Called when a process has opened its files and is about to run. Checks that nothing is missing from its log. */
     public void started(Host host) {
-        DiskTrouble trouble = trouble(host);
-        BitFlip flip = trouble.unjudged();
-        if (flip == null) return;
-        trouble.judged();
-        flip.judge(host.disk());
+        trouble(host).judgeFlip(host.disk());
     }
 
     private boolean explained(Host host, Throwable why) {

@@ -2,6 +2,7 @@ package io.binnacle.sim.fault;
 
 import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.member.safety.guard.Amnesia;
+import io.binnacle.sim.fault.DiskTrouble.Failure;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.World;
 import java.util.SplittableRandom;
@@ -46,7 +47,7 @@ final class MembershipFaults {
 
     private void crashSoon(Host host) {
         if (host.isUp() && !faults.isOver())
-            faults.trouble(host).failPower(random.nextInt(OPERATIONS_BEFORE_CRASH_MAX));
+            faults.trouble(host).arm(Failure.POWER, random.nextInt(OPERATIONS_BEFORE_CRASH_MAX));
     }
 
     /** Sets the time after which no membership fault begins. */

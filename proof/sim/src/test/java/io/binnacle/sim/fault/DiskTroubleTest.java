@@ -6,6 +6,7 @@ import io.binnacle.base.Check;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.io.sim.PowerLost;
+import io.binnacle.sim.fault.DiskTrouble.Failure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -42,26 +43,26 @@ class DiskTroubleTest {
 
     @Test
     void aDeathIsExplainedByTheFaultThatItNames() {
-        trouble.full(0);
+        trouble.arm(Failure.FULL, 0);
         strike(DiskOperation.Kind.WRITE);
         assertThat(trouble.explains(full)).isTrue();
         assertThat(trouble.explains(unsynced)).isFalse();
 
         trouble.heal();
-        trouble.failSync(0);
+        trouble.arm(Failure.SYNC, 0);
         strike(DiskOperation.Kind.SYNC);
         assertThat(trouble.explains(unsynced)).isTrue();
         assertThat(trouble.explains(full)).isFalse();
 
         trouble.heal();
-        trouble.failPower(0);
+        trouble.arm(Failure.POWER, 0);
         strike(DiskOperation.Kind.WRITE);
         assertThat(trouble.explains(new PowerLost("a machine"))).isTrue();
     }
 
     @Test
     void aBrokenInvariantIsExplainedByNoFault() {
-        trouble.failSync(0);
+        trouble.arm(Failure.SYNC, 0);
         strike(DiskOperation.Kind.SYNC);
 
         assertThat(trouble.explains(new Check.BrokenInvariant("a transaction ends twice")))
@@ -71,7 +72,7 @@ class DiskTroubleTest {
 
     @Test
     void aFaultThatWasArmedAndNeverStruckExplainsNothing() {
-        trouble.full(3);
+        trouble.arm(Failure.FULL, 3);
 
         assertThat(trouble.explains(full)).isFalse();
     }
