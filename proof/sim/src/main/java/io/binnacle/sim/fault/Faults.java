@@ -68,7 +68,7 @@ public final class Faults {
         this.weather = Weather.of(world, founders, lean);
         this.network = new NetworkFaults(cluster, net, random, cure -> unlessOver(duration(), cure));
         this.membership = new MembershipFaults(cluster, this, network, random, mayFork);
-        this.older = founders == 0 ? null : olderData();
+        this.older = founders > 0 && random.nextInt(lean ? 16 : 4) == 0 ? new OlderData(world, cluster, this) : null;
     }
 
     /** Whether a seed draws any of these kinds. */
@@ -89,12 +89,8 @@ public final class Faults {
         host.disk().faults(trouble);
     }
 
-    /** Some clusters start on data from the previous release. */
-    private @Nullable OlderData olderData() {
-        return random.nextInt(lean ? 16 : 4) == 0 ? new OlderData(world, cluster, this::stopForOlderData) : null;
-    }
-
-    private void stopForOlderData() {
+    /** Stops all members gracefully and schedules their restart. */
+    void stopForOlderData() {
         for (Host host : List.copyOf(cluster.hosts())) stop(host);
         counts.merge(FaultKind.OLDER_DATA, 1, Integer::sum);
         world.note("all members begin anew on older data");
@@ -104,7 +100,6 @@ public final class Faults {
     public void start(long calmNanos) {
         this.calmNanos = calmNanos;
         over = false;
-        if (cluster.orchestrator() == null) membership.until(calmNanos - (lean ? 4 : 10) * SECOND);
         if (older != null) older.begin();
         world.after(SECOND + random.nextLong(weather.gapNanosMax()), () -> next(calmNanos));
     }
@@ -161,7 +156,6 @@ public final class Faults {
     /** Stops injecting faults and heals the active ones. */
     public void end() {
         over = true;
-        if (older != null) older.end();
         net.heal();
         for (Host host : cluster.hosts()) {
             trouble(host).disarm();
@@ -179,6 +173,11 @@ public final class Faults {
         return over;
     }
 
+    /** Whether a membership fault may still begin. Under Kubernetes none does. */
+    boolean hasTime() {
+        return cluster.orchestrator() == null && world.now() <= calmNanos - (lean ? 4 : 10) * SECOND;
+    }
+
     DiskTrouble trouble(Host host) {
         return Check.present(troubles.get(host));
     }
@@ -190,7 +189,7 @@ public final class Faults {
     }
 
     private void strike(Host host) {
-        List<FaultKind> kinds = weather.kinds(cluster.hosts().size() > 1 && random.nextBoolean());
+        List<FaultKind> kinds = cluster.hosts().size() > 1 && random.nextBoolean() ? weather.ofMany() : weather.ofOne();
         if (kinds.isEmpty()) return;
         FaultKind drawn = kinds.get(random.nextInt(kinds.size()));
         FaultKind kind = membership.insteadOf(drawn, host);

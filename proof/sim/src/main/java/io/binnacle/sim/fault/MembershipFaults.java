@@ -33,7 +33,6 @@ final class MembershipFaults {
     private @Nullable AmnesiaFault loss;
 
     private Procedure underWay = Procedure.NONE;
-    private long untilNanos;
 
     MembershipFaults(Cluster cluster, Faults faults, NetworkFaults network, SplittableRandom random, boolean mayFork) {
         this.mayFork = mayFork;
@@ -48,15 +47,6 @@ final class MembershipFaults {
     private void crashSoon(Host host) {
         if (host.isUp() && !faults.isOver())
             faults.trouble(host).arm(Failure.POWER, random.nextInt(OPERATIONS_BEFORE_CRASH_MAX));
-    }
-
-    /** Sets the time after which no membership fault begins. */
-    void until(long nanos) {
-        untilNanos = nanos;
-    }
-
-    private boolean hasTime() {
-        return world.now() <= untilNanos;
     }
 
     boolean isUnderWay() {
@@ -94,12 +84,12 @@ final class MembershipFaults {
     }
 
     FaultKind insteadOf(FaultKind kind, Host host) {
-        return hasTime() ? incidents.insteadOf(kind, host) : kind;
+        return faults.hasTime() ? incidents.insteadOf(kind, host) : kind;
     }
 
     /** One member is replaced at a time, and only if that can finish before the fault-free phase. */
     private boolean mayReplace() {
-        return !isUnderWay() && cluster.hosts().size() >= 3 && hasTime();
+        return !isUnderWay() && cluster.hosts().size() >= 3 && faults.hasTime();
     }
 
     boolean replace(Host host) {
@@ -148,7 +138,7 @@ final class MembershipFaults {
     boolean beginDisaster(Host host, FaultKind kind) {
         boolean flipped =
                 cluster.hosts().stream().anyMatch(each -> faults.trouble(each).flipped() != null);
-        if (!mayFork || faults.operating() || !hasTime() || !host.votes() || flipped) return false;
+        if (!mayFork || faults.operating() || !faults.hasTime() || !host.votes() || flipped) return false;
         if (kind == FaultKind.FLIPPED_VALUE && !mayReplace()) return false;
         Runnable done = begin(Procedure.DISASTER);
         Disaster its = new Disaster(world, cluster, faults, world.stream("disaster-" + world.now()), done);
@@ -176,13 +166,13 @@ final class MembershipFaults {
     }
 
     boolean reshape(Host host) {
-        if (isUnderWay() || host.life() == null || !hasTime()) return false;
+        if (isUnderWay() || host.life() == null || !faults.hasTime()) return false;
         new Reshaping(cluster, host, this::aloneWithLeader, begin(Procedure.CHANGE)).begin();
         return true;
     }
 
     boolean overlap() {
-        if (isUnderWay() || !hasTime()) return false;
+        if (isUnderWay() || !faults.hasTime()) return false;
         new Overlap(world, cluster, begin(Procedure.OVERLAP)).begin();
         return true;
     }

@@ -22,30 +22,24 @@ final class OlderData {
     private final World world;
     private final Cluster cluster;
     private final SplittableRandom random;
-    private final Runnable stopAll;
-    private boolean hurries;
+    private final Faults faults;
     private boolean done;
 
-    /** Starts nothing yet. {@code stopAll} stops all members gracefully and schedules their restart. */
-    OlderData(World world, Cluster cluster, Runnable stopAll) {
+    /** Starts nothing yet. Once the faults are over, it makes the cluster return to its own version. */
+    OlderData(World world, Cluster cluster, Faults faults) {
         this.world = world;
         this.cluster = cluster;
         this.random = world.stream("older-data");
-        this.stopAll = stopAll;
+        this.faults = faults;
     }
 
     /** The downgrade can start as soon as the cluster has a version. */
     void begin() {
-        if (hurries) {
+        if (faults.isOver()) {
             done = true;
             return;
         }
         ask(DowngradeAction.ENABLE, () -> later(this::untilAllAreOlder));
-    }
-
-    /** Makes the cluster return to its own version. */
-    void end() {
-        hurries = true;
     }
 
     /** Whether all members are back at their own version. */
@@ -74,10 +68,10 @@ final class OlderData {
     }
 
     private void untilAllAreOlder() {
-        if (hurries) {
+        if (faults.isOver()) {
             cancel();
         } else if (all(member -> member.database().storageVersion().isSameMinor(OLDER))) {
-            stopAll.run();
+            faults.stopForOlderData();
             world.after(random.nextLong(10 * SECOND), this::cancel);
         } else if (all(member -> !member.membership().downgrade().enabled())) {
             begin();

@@ -170,9 +170,4 @@ record Weather(
         some.removeIf(_ -> random.nextInt(100) >= hundredth);
         return some;
     }
-
-    /** The fault kinds to choose from. */
-    List<FaultKind> kinds(boolean many) {
-        return many ? ofMany : ofOne;
-    }
 }
