@@ -197,7 +197,7 @@ final class AmnesiaFault {
             return;
         }
         cluster.keepDown(victim, false);
-        new Operator(world, cluster, random).replace(victim, before.id(), done);
+        new Operator(cluster, random).replace(victim, before.id(), done);
     }
 
     /** Whether a host must stay down for now. */

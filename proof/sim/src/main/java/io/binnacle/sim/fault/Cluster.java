@@ -2,6 +2,7 @@ package io.binnacle.sim.fault;
 
 import com.google.protobuf.Message;
 import io.binnacle.client.etcd.Method;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.rpc.Status;
 import io.binnacle.sim.client.Addresses;
 import io.binnacle.sim.client.Answer;
@@ -138,6 +139,11 @@ public final class Cluster {
     /** The hosts of the current members. */
     public List<Host> hosts() {
         return hosts;
+    }
+
+    /** The members that run on the {@link #hosts}. */
+    Stream<LocalMember> running() {
+        return hosts.stream().filter(host -> host.life() != null).map(Host::member);
     }
 
     Host anybody(SplittableRandom chance) {

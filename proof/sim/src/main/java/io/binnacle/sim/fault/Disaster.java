@@ -142,13 +142,13 @@ record Disaster(World world, Cluster cluster, Faults faults, SplittableRandom ra
         if (members == 0) {
             done.run();
         } else {
-            new Operator(world, cluster, random).addVoter(random.nextBoolean(), _ -> grow(members - 1));
+            new Operator(cluster, random).addVoter(random.nextBoolean(), _ -> grow(members - 1));
         }
     }
 
     /** Adds a standby, which nothing may promote. It leaves again, or takes over. */
     void standby() {
-        Operator operator = new Operator(world, cluster, random);
+        Operator operator = new Operator(cluster, random);
         Host host = cluster.newHost();
         cluster.setups().flags(host).standby = true;
         operator.add(

@@ -68,7 +68,7 @@ public final class Faults {
         this.weather = Weather.of(world, founders, lean);
         this.network = new NetworkFaults(cluster, net, random, cure -> unlessOver(duration(), cure));
         this.membership = new MembershipFaults(cluster, this, network, random, mayFork);
-        this.older = founders > 0 && random.nextInt(lean ? 16 : 4) == 0 ? new OlderData(world, cluster, this) : null;
+        this.older = founders > 0 && random.nextInt(lean ? 16 : 4) == 0 ? new OlderData(cluster, this) : null;
     }
 
     /** Whether a seed draws any of these kinds. */
@@ -440,16 +440,15 @@ public final class Faults {
         boolean unanswered = String.valueOf(why.getMessage()).endsWith(NO_ANSWER);
         boolean joinsNobody =
                 unanswered && cluster.hosts().stream().allMatch(other -> other == host || other.life() == null);
-        boolean early = String.valueOf(why.getMessage()).startsWith(OTHER_MEMBERS)
-                && cluster.hosts().stream().noneMatch(other -> knows(other.life(), host));
+        boolean early = String.valueOf(why.getMessage()).startsWith(OTHER_MEMBERS) && !isKnown(host);
         return explained(host, why) || joinsNobody || early;
     }
 
     /** Whether a running member has applied the addition of this host. After a blackout, none may have yet. */
-    private boolean knows(@Nullable Life life, Host host) {
-        return life != null
-                && life.member().membership().members().stream()
-                        .anyMatch(member -> member.peerUrls().contains(cluster.peerUrl(host)));
+    private boolean isKnown(Host host) {
+        return cluster.running()
+                .flatMap(other -> other.membership().members().stream())
+                .anyMatch(member -> member.peerUrls().contains(cluster.peerUrl(host)));
     }
 
     /** Called when a process has opened its files and is about to run. Checks that nothing is missing from its log. */

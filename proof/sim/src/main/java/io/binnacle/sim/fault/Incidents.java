@@ -30,7 +30,7 @@ final class Incidents {
         this.world = world;
         this.cluster = cluster;
         this.random = world.stream("incidents");
-        this.operator = new Operator(world, cluster, random);
+        this.operator = new Operator(cluster, random);
         this.crash = crash;
     }
 

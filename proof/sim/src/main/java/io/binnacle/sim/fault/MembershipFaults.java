@@ -100,7 +100,7 @@ final class MembershipFaults {
 
     private void replace(Host host, long id) {
         SplittableRandom chance = world.stream("replacement-" + host.number());
-        new Operator(world, cluster, chance).replace(host, id, begin(Procedure.CHANGE));
+        new Operator(cluster, chance).replace(host, id, begin(Procedure.CHANGE));
     }
 
     boolean loseMemory(Host host, FaultKind kind) {
@@ -173,7 +173,7 @@ final class MembershipFaults {
 
     boolean overlap() {
         if (isUnderWay() || !faults.hasTime()) return false;
-        new Overlap(world, cluster, begin(Procedure.OVERLAP)).begin();
+        new Overlap(cluster, begin(Procedure.OVERLAP)).begin();
         return true;
     }
 

@@ -5,7 +5,6 @@ import io.binnacle.api.etcdserverpb.DowngradeRequest.DowngradeAction;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.SemVer;
-import io.binnacle.sim.world.World;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 
@@ -19,17 +18,15 @@ final class OlderData {
     private static final long SECOND = 1_000_000_000L;
     private static final SemVer OLDER = SemVer.SERVER.oneMinorBelow().minorOnly();
 
-    private final World world;
     private final Cluster cluster;
     private final SplittableRandom random;
     private final Faults faults;
     private boolean done;
 
     /** Starts nothing yet. Once the faults are over, it makes the cluster return to its own version. */
-    OlderData(World world, Cluster cluster, Faults faults) {
-        this.world = world;
+    OlderData(Cluster cluster, Faults faults) {
         this.cluster = cluster;
-        this.random = world.stream("older-data");
+        this.random = cluster.world.stream("older-data");
         this.faults = faults;
     }
 
@@ -48,7 +45,7 @@ final class OlderData {
     }
 
     private void later(Runnable step) {
-        world.after(SECOND / 5, step);
+        cluster.world.after(SECOND / 5, step);
     }
 
     /**
@@ -72,7 +69,7 @@ final class OlderData {
             cancel();
         } else if (all(member -> member.database().storageVersion().isSameMinor(OLDER))) {
             faults.stopForOlderData();
-            world.after(random.nextLong(10 * SECOND), this::cancel);
+            cluster.world.after(random.nextLong(10 * SECOND), this::cancel);
         } else if (all(member -> !member.membership().downgrade().enabled())) {
             begin();
         } else {

@@ -11,13 +11,11 @@ import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.rpc.Status;
 import io.binnacle.sim.world.Host;
-import io.binnacle.sim.world.Life;
-import io.binnacle.sim.world.World;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.function.ObjLongConsumer;
 
 /**
  * Changes the membership through etcd's API, sending requests to random members. A step with an unknown outcome is
@@ -25,17 +23,12 @@ import java.util.stream.Stream;
  *
  * @param bootNanos how long after its member was added a new machine starts
  */
-record Operator(World world, Cluster cluster, SplittableRandom random, long bootNanos) {
+record Operator(Cluster cluster, SplittableRandom random, long bootNanos) {
 
     private static final long SECOND = 1_000_000_000L;
 
-    Operator(World world, Cluster cluster, SplittableRandom random) {
-        this(world, cluster, random, 0);
-    }
-
-    /** Callback for a newly added member. */
-    interface Joined {
-        void as(Host host, long id);
+    Operator(Cluster cluster, SplittableRandom random) {
+        this(cluster, random, 0);
     }
 
     /** Removes a member. Occasionally the member is unreachable by then and never learns of its removal. */
@@ -46,7 +39,7 @@ record Operator(World world, Cluster cluster, SplittableRandom random, long boot
 
     /** Removes a member without cutting it off. */
     void removeConnected(Host host, long id, Runnable then) {
-        Runnable removed = () -> world.await(() -> maySwitchOff(id), () -> {
+        Runnable removed = () -> cluster.world.await(() -> maySwitchOff(id), () -> {
             cluster.retire(host);
             then.run();
         });
@@ -62,8 +55,7 @@ record Operator(World world, Cluster cluster, SplittableRandom random, long boot
 
     /** The other of two may need a removed member to hear that the removal is committed, as with etcd. */
     private boolean maySwitchOff(long id) {
-        Stream<Life> lives = cluster.hosts().stream().flatMap(host -> Stream.ofNullable(host.life()));
-        return lives.map(Life::member).filter(other -> other.id() != id).anyMatch(other -> {
+        return cluster.running().filter(other -> other.id() != id).anyMatch(other -> {
             var known = other.membership();
             return known.voters() > (known.member(id) == null ? 1 : 2) || known.isLastVoter(other.id());
         });
@@ -73,7 +65,7 @@ record Operator(World world, Cluster cluster, SplittableRandom random, long boot
     void replace(Host old, long oldId, Runnable done) {
         boolean asLearner = random.nextInt(3) > 0;
         Consumer<Host> replaced = fresh -> {
-            world.note("host " + fresh.number() + " has replaced host " + old.number());
+            cluster.world.note("host " + fresh.number() + " has replaced host " + old.number());
             done.run();
         };
         remove(old, oldId, () -> addVoter(asLearner, replaced));
@@ -90,8 +82,8 @@ record Operator(World world, Cluster cluster, SplittableRandom random, long boot
         });
     }
 
-    /** Adds a member on a new machine and waits until it serves. */
-    void add(boolean learner, Joined then) {
+    /** Adds a member on a new machine and waits until it serves. {@code then} gets its host and its id. */
+    void add(boolean learner, ObjLongConsumer<Host> then) {
         add(cluster.newHost(), learner, then);
     }
 
@@ -99,7 +91,7 @@ record Operator(World world, Cluster cluster, SplittableRandom random, long boot
      * If an earlier attempt succeeded unnoticed, the retry is rejected for its duplicate URL and the member is then
      * looked up.
      */
-    void add(Host host, boolean learner, Joined then) {
+    void add(Host host, boolean learner, ObjLongConsumer<Host> then) {
         MemberAddRequest request = MemberAddRequest.newBuilder()
                 .addPeerURLs(cluster.peerUrl(host))
                 .setIsLearner(learner)
@@ -112,7 +104,7 @@ record Operator(World world, Cluster cluster, SplittableRandom random, long boot
     }
 
     /** Not linearizable, because the new member may be needed for a quorum. */
-    private void look(Host host, boolean learner, Joined then) {
+    private void look(Host host, boolean learner, ObjLongConsumer<Host> then) {
         MemberListRequest request =
                 MemberListRequest.newBuilder().setLinearizable(false).build();
         ask(
@@ -131,9 +123,7 @@ record Operator(World world, Cluster cluster, SplittableRandom random, long boot
      * adding a voter serves no clients until that one runs, as in etcd.
      */
     private List<Member> listedOnPeerPort() {
-        return cluster.hosts().stream()
-                .flatMap(host -> Stream.ofNullable(host.life()))
-                .map(Life::member)
+        return cluster.running()
                 .max(Comparator.comparingLong(member -> member.published().appliedIndex()))
                 .stream()
                 .flatMap(newest -> newest.membership().members().stream())
@@ -145,7 +135,7 @@ record Operator(World world, Cluster cluster, SplittableRandom random, long boot
                 .toList();
     }
 
-    private boolean joinIfListed(Host host, List<Member> members, Joined then) {
+    private boolean joinIfListed(Host host, List<Member> members, ObjLongConsumer<Host> then) {
         for (Member member : members) {
             if (!member.getPeerURLsList().contains(cluster.peerUrl(host))) continue;
             join(host, member.getID(), members, then);
@@ -154,18 +144,18 @@ record Operator(World world, Cluster cluster, SplittableRandom random, long boot
         return false;
     }
 
-    private void join(Host host, long id, List<Member> members, Joined then) {
+    private void join(Host host, long id, List<Member> members, ObjLongConsumer<Host> then) {
         cluster.setups().join(host, members);
-        world.after(bootNanos, () -> {
+        cluster.world.after(bootNanos, () -> {
             cluster.join(host);
             awaitReady(host, id, then);
         });
     }
 
     /** A newcomer starts only if its flags name today's members, so they are rewritten while it is down. */
-    private void awaitReady(Host host, long id, Joined then) {
+    private void awaitReady(Host host, long id, ObjLongConsumer<Host> then) {
         if (host.isReady()) {
-            then.as(host, id);
+            then.accept(host, id);
             return;
         }
         List<Member> members = host.isUp() ? List.of() : listedOnPeerPort();
@@ -204,7 +194,7 @@ record Operator(World world, Cluster cluster, SplittableRandom random, long boot
     }
 
     private void later(Runnable step) {
-        world.after(SECOND / 2, step);
+        cluster.world.after(SECOND / 2, step);
     }
 
     private <Q extends Message, T extends Message> void ask(

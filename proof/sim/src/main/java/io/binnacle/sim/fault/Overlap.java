@@ -1,7 +1,6 @@
 package io.binnacle.sim.fault;
 
 import io.binnacle.sim.world.Host;
-import io.binnacle.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -15,7 +14,6 @@ final class Overlap {
 
     private static final long SECOND = 1_000_000_000L;
 
-    private final World world;
     private final Cluster cluster;
     private final SplittableRandom random;
     private final Operator operator;
@@ -23,11 +21,10 @@ final class Overlap {
     private int unfinished;
 
     /** Starts nothing yet. {@code done} runs once every change is made, and every newcomer serves. */
-    Overlap(World world, Cluster cluster, Runnable done) {
-        this.world = world;
+    Overlap(Cluster cluster, Runnable done) {
         this.cluster = cluster;
-        this.random = world.stream("overlap-" + world.now());
-        this.operator = new Operator(world, cluster, random, random.nextLong(3 * SECOND));
+        this.random = cluster.world.stream("overlap-" + cluster.world.now());
+        this.operator = new Operator(cluster, random, random.nextLong(3 * SECOND));
         this.done = done;
     }
 
@@ -57,7 +54,7 @@ final class Overlap {
 
     private void after(long nanos, Consumer<Runnable> change) {
         unfinished++;
-        world.after(nanos, () -> change.accept(this::finished));
+        cluster.world.after(nanos, () -> change.accept(this::finished));
     }
 
     private void finished() {

@@ -28,7 +28,7 @@ record Reshaping(Cluster cluster, Host host, Consumer<Host> aloneWithLeader, Run
     void begin() {
         World world = cluster.world;
         SplittableRandom random = world.stream("reshaping-" + world.now());
-        Operator operator = new Operator(world, cluster, random);
+        Operator operator = new Operator(cluster, random);
         long id = host.member().id();
         int members = cluster.hosts().size();
         List<Kind> kinds = new ArrayList<>(List.of(Kind.LEARNER, Kind.MOVES));
