@@ -27,14 +27,10 @@ public final class Setups {
     /** The vote checks assume at least this timeout. */
     private static final int ELECTION_MILLIS_MIN = 1000;
 
-    private final long snapshotCount;
-    private final long catchupEntries;
-    private final long logBytesMax;
+    private final MemberSetup.Timing timing;
+    private final MemberSetup.Log log;
     private final int compactionBatch;
     private final long compactionPauseNanos;
-    private final long tickNanos;
-    private final int electionTicks;
-    private final boolean preVote;
     private long quotaBytes = -1;
     private final Map<Host, Flags> flags = new HashMap<>();
     private Map<String, List<String>> founders = Map.of();
@@ -70,17 +66,20 @@ public final class Setups {
     /** Draws the settings that all members share. */
     public Setups(SplittableRandom random, boolean lean) {
         long fewEntries = lean ? random.nextLong(2, 4L << random.nextInt(4)) : random.nextLong(30, 230);
-        this.snapshotCount = random.nextInt(lean ? 4 : 3) == 0 ? 10_000 : fewEntries;
+        long snapshotCount = random.nextInt(lean ? 4 : 3) == 0 ? 10_000 : fewEntries;
         // With many, a member whose log has diverged is repaired by entries, and not by a snapshot.
-        this.catchupEntries = lean ? random.nextLong(1, random.nextInt(3) == 0 ? 200 : 6) : random.nextLong(5, 45);
+        long catchupEntries = lean ? random.nextLong(1, random.nextInt(3) == 0 ? 200 : 6) : random.nextLong(5, 45);
         this.compactionBatch = lean ? 1 << random.nextInt(7) : 50;
         this.compactionPauseNanos = lean ? 1_000_000L << random.nextInt(6) : 1_000_000;
-        this.preVote = !lean || random.nextInt(5) > 0;
-        this.logBytesMax = random.nextBoolean() ? 256L << 20 : 4L << (lean ? 4 + random.nextInt(7) : 10);
+        boolean preVote = !lean || random.nextInt(5) > 0;
+        long logBytesMax = random.nextBoolean() ? 256L << 20 : 4L << (lean ? 4 + random.nextInt(7) : 10);
+        this.log = new MemberSetup.Log(Host.LOG, snapshotCount, 2, catchupEntries, 2, logBytesMax);
         int tickMillis = lean ? 200 : 50 * (1 + random.nextInt(4)); // heartbeats are most of what a lean seed costs
-        this.tickNanos = TimeUnit.MILLISECONDS.toNanos(tickMillis);
-        this.electionTicks =
+        long tickNanos = TimeUnit.MILLISECONDS.toNanos(tickMillis);
+        int electionTicks =
                 (ELECTION_MILLIS_MIN + random.nextInt(ELECTION_MILLIS_MIN / 2) + tickMillis - 1) / tickMillis;
+        long timeoutNanos = TimeUnit.SECONDS.toNanos(5) + 2 * tickNanos * electionTicks;
+        this.timing = new MemberSetup.Timing(tickNanos, true, electionTicks, preVote, timeoutNanos);
     }
 
     /** Sets the database quota. By default there is none. */
@@ -90,12 +89,12 @@ public final class Setups {
 
     /** The election timeout. */
     public long electionNanos() {
-        return tickNanos * electionTicks;
+        return timing.electionNanos();
     }
 
     /** How many times as long an election may take. Without pre-vote, a member that cannot win disturbs the others. */
     public int electionFactor() {
-        return preVote ? 1 : 5;
+        return timing.preVote() ? 1 : 5;
     }
 
     /** The first peer URL of the host with this number. */
@@ -161,9 +160,8 @@ public final class Setups {
                 new MemberSetup.Attributes(its.name, List.of("http://10.0.0." + host.number() + ":2379"), its.standby),
                 new MemberSetup.Cluster(
                         List.of(its.address), its.cluster, its.token, its.existing, 1, its.forced, its.pod),
-                new MemberSetup.Timing(
-                        tickNanos, true, electionTicks, preVote, TimeUnit.SECONDS.toNanos(5) + 2 * electionNanos()),
-                new MemberSetup.Log(Host.LOG, snapshotCount, 2, catchupEntries, 2, logBytesMax),
+                timing,
+                log,
                 new MemberSetup.Storage(Host.DATA, quotaBytes, compactionBatch, compactionPauseNanos),
                 APPLY,
                 AutopilotSettings.DEFAULT);
