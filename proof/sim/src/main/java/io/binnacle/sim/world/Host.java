@@ -316,7 +316,7 @@ public final class Host {
     /** Starts a call to this host's process. The call may fail immediately. */
     public @Nullable ClientCall call(
             ClientLink link, String path, Metadata headers, long timeoutNanos, Replies replies) {
-        if (life != null && !link.isCut) return life.call(link, path, headers, timeoutNanos, replies);
+        if (life != null && isReady() && !link.isCut) return life.call(link, path, headers, timeoutNanos, replies);
         Status gone = new Status(Code.UNAVAILABLE, link.isCut ? "connection timed out" : "connection refused");
         world.after(link.delayNanos() + (link.isCut ? 500_000_000L : 0), () -> replies.ended(gone));
         return null;

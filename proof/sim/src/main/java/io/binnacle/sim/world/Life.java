@@ -3,7 +3,6 @@ package io.binnacle.sim.world;
 import io.binnacle.api.kv.RaftRequest;
 import io.binnacle.backend.BackendConfig;
 import io.binnacle.base.Check;
-import io.binnacle.base.Code;
 import io.binnacle.io.Agent;
 import io.binnacle.io.ReadAhead;
 import io.binnacle.io.Waker;
@@ -33,7 +32,6 @@ import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcMethod;
-import io.binnacle.rpc.Status;
 import io.binnacle.wal.WalConfig;
 import java.io.IOException;
 import java.security.NoSuchAlgorithmException;
@@ -478,17 +476,9 @@ public final class Life implements PeerPort {
         }
     }
 
-    /** Starts a call to a method, or fails it immediately. */
-    @Nullable
+    /** Starts a call to one of the member's methods. */
     ClientCall call(ClientLink link, String path, Metadata headers, long timeoutNanos, Replies replies) {
-        RpcMethod method = methods.get(path);
-        if (method == null || !member.health().isReady()) {
-            Status refused = method == null
-                    ? new Status(Code.UNIMPLEMENTED, "unknown method " + path)
-                    : new Status(Code.UNAVAILABLE, "connection refused");
-            world.after(link.delayNanos(), () -> replies.ended(refused));
-            return null;
-        }
+        RpcMethod method = Check.present(methods.get(path));
         SimLoop loop = loops.get(callsBegun++ % LOOPS);
         SimCall call = new SimCall(world, this, loop, method, headers, timeoutNanos, link, replies);
         calls.add(call);
