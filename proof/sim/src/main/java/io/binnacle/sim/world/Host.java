@@ -18,6 +18,7 @@ import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.config.MemberSetup;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
+import io.binnacle.sim.world.SimCall.ClientCall;
 import io.binnacle.wal.WalConfig;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -32,6 +32,7 @@ import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcMethod;
+import io.binnacle.sim.world.SimCall.ClientCall;
 import io.binnacle.wal.WalConfig;
 import java.io.IOException;
 import java.security.NoSuchAlgorithmException;

@@ -19,11 +19,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The service side of one call; {@link ClientSide} is the client side. Messages stay in order in each direction and are
+ * The service side of one call; {@link ClientCall} is the client side. Messages stay in order in each direction and are
  * delayed by the link between client and host. Data the client has not yet consumed counts against the flow-control
  * window.
  */
-final class SimCall implements Call {
+public final class SimCall implements Call {
 
     private static final long WINDOW_BYTES = 32 << 10;
     private static final int PIECE_BYTES = 4 << 10;
@@ -73,10 +73,10 @@ final class SimCall implements Call {
         this.replies = replies;
     }
 
-    /** The client's operations on the call. */
-    final class ClientSide implements ClientCall {
+    /** The client's handle on the call. All methods are no-ops once the call has ended. */
+    public final class ClientCall {
 
-        @Override
+        /** Sends a message. */
         public void send(Bytes message) {
             toService(() -> {
                 inbound.add(message);
@@ -84,7 +84,7 @@ final class SimCall implements Call {
             });
         }
 
-        @Override
+        /** Signals that no more messages will be sent. */
         public void halfClose() {
             if (!method.kind().clientStreams()) return; // the service is not told
             toService(() -> {
@@ -93,7 +93,7 @@ final class SimCall implements Call {
             });
         }
 
-        @Override
+        /** Cancels the call; nothing more is received. */
         public void cancel() {
             clientEnded = true;
             toService(() -> end(new Status(Code.CANCELLED, "context canceled")));
@@ -101,7 +101,7 @@ final class SimCall implements Call {
     }
 
     /** Sends the client's request to the service. */
-    ClientSide begin() {
+    ClientCall begin() {
         toService(() -> {
             if (ended) return;
             allowed = method.kind().clientStreams() ? 0 : 1;
@@ -113,7 +113,7 @@ final class SimCall implements Call {
             }
             deliver();
         });
-        return new ClientSide();
+        return new ClientCall();
     }
 
     private void toService(Runnable task) {
