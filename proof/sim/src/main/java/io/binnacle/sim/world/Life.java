@@ -80,7 +80,6 @@ public final class Life implements PeerPort {
     private final Map<MemberThread, Seat> threads = new EnumMap<>(MemberThread.class);
     private final List<Agent> agents = new ArrayList<>();
     private final List<SimLoop> loops = new ArrayList<>();
-    private final List<Seat> loopSeats = new ArrayList<>();
     private final Map<String, RpcMethod> methods = new HashMap<>();
     private final Set<SimCall> calls = new LinkedHashSet<>();
     private @Nullable Seat running;
@@ -147,7 +146,7 @@ public final class Life implements PeerPort {
         this.peerRoutes = wired.peerRoutes();
         for (RpcMethod method : wired.methods()) methods.put(method.path(), method);
         for (MemberThread thread : MemberThread.values()) threads.put(thread, seat(wired.agents(thread)));
-        for (SimLoop loop : loops) loopSeats.add(seat(List.of(loop)));
+        for (SimLoop loop : loops) loop.waker = seat(List.of(loop));
     }
 
     /** This size, which one process in three halves any number of times if its host shrinks sizes. */
@@ -370,10 +369,6 @@ public final class Life implements PeerPort {
     /** Whether the process has terminated. */
     public boolean ended() {
         return ended;
-    }
-
-    void wakeLoop(int index) {
-        if (index < loopSeats.size()) loopSeats.get(index).wake(); // or else it is woken when the process begins
     }
 
     /** One uninterrupted piece of a process's work. Returns the amount of work done. */

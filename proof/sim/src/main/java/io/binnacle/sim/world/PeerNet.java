@@ -289,7 +289,6 @@ public final class PeerNet {
     private final class Port implements Transport {
         private final Life life;
         private final LocalPeer local;
-        private final long self;
         private final TreeSet<Long> known = new TreeSet<>();
         private final Map<Long, List<String>> dialled = new TreeMap<>();
         private final TransportInbox inbox;
@@ -302,7 +301,6 @@ public final class PeerNet {
             this.inbox = inbox;
             this.life = life;
             this.local = self;
-            this.self = self.id();
             this.incoming = new Incoming(self, inbox);
             this.streams = new Streams(self.id(), random.split());
             PeerLimits limits = PeerLimits.of(ELECTION_NANOS, SILENCE_NANOS, life.bounds.pieceBytes());
@@ -372,13 +370,13 @@ public final class PeerNet {
                 if (receiver == null
                         || way.cut
                         || receiver.life.member().clusterId() != life.member().clusterId()) return;
-                if (receiver.inbox.removed(self)) {
+                if (receiver.inbox.removed(local.id())) {
                     if (!life.ended()) inbox.refusedAsRemoved(to);
                     return;
                 }
                 world.trace()
                         .event(world.now(), 100 + arrived.type().number(), arrived.term() << 32 ^ arrived.index(), to);
-                receiver.known.add(self); // a sender advertises its reply address
+                receiver.known.add(local.id()); // a sender advertises its reply address
                 watcher.received(receiver.life, arrived);
                 Incoming.Verdict verdict = receiver.incoming.take(arrived);
                 if (verdict == Incoming.Verdict.FULL) watcher.overflowed(receiver.life);

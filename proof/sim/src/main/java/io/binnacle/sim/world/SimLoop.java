@@ -1,6 +1,7 @@
 package io.binnacle.sim.world;
 
 import io.binnacle.io.Agent;
+import io.binnacle.io.Waker;
 import io.binnacle.rpc.Loop;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,8 @@ final class SimLoop implements Loop, Agent {
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private boolean inside;
     private int timers;
+    /** Does nothing until the loop has its thread, which is woken when the process begins. */
+    Waker waker = () -> {};
 
     SimLoop(World world, Life life, int index) {
         this.world = world;
@@ -49,7 +52,7 @@ final class SimLoop implements Loop, Agent {
     public void execute(Runnable task) {
         if (life.ended()) return;
         tasks.add(task);
-        life.wakeLoop(index);
+        waker.wake();
     }
 
     @Override
