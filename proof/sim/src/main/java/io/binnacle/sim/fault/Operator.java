@@ -123,7 +123,8 @@ record Operator(Cluster cluster, SplittableRandom random, long bootNanos) {
      * adding a voter serves no clients until that one runs, as in etcd.
      */
     private List<Member> listedOnPeerPort() {
-        return cluster.running()
+        return cluster
+                .running()
                 .max(Comparator.comparingLong(member -> member.published().appliedIndex()))
                 .stream()
                 .flatMap(newest -> newest.membership().members().stream())
