@@ -4,6 +4,7 @@ import io.binnacle.base.Check;
 import io.binnacle.io.Agent;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.raft.Message;
+import io.binnacle.sim.fault.DiskTrouble.Failure;
 import io.binnacle.sim.world.ClientLink;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
@@ -67,7 +68,7 @@ public final class Faults {
         this.weather = Weather.of(world, founders, lean);
         this.network = new NetworkFaults(cluster, net, random, cure -> unlessOver(duration(), cure));
         this.membership = new MembershipFaults(cluster, this, network, random, mayFork);
-        this.older = founders == 0 ? null : olderData();
+        this.older = founders > 0 && random.nextInt(lean ? 16 : 4) == 0 ? new OlderData(cluster, this) : null;
     }
 
     /** Whether a seed draws any of these kinds. */
@@ -88,12 +89,8 @@ public final class Faults {
         host.disk().faults(trouble);
     }
 
-    /** Some clusters start on data from the previous release. */
-    private @Nullable OlderData olderData() {
-        return random.nextInt(lean ? 16 : 4) == 0 ? new OlderData(world, cluster, this::stopForOlderData) : null;
-    }
-
-    private void stopForOlderData() {
+    /** Stops all members gracefully and schedules their restart. */
+    void stopForOlderData() {
         for (Host host : List.copyOf(cluster.hosts())) stop(host);
         counts.merge(FaultKind.OLDER_DATA, 1, Integer::sum);
         world.note("all members begin anew on older data");
@@ -103,7 +100,6 @@ public final class Faults {
     public void start(long calmNanos) {
         this.calmNanos = calmNanos;
         over = false;
-        if (cluster.orchestrator() == null) membership.until(calmNanos - (lean ? 4 : 10) * SECOND);
         if (older != null) older.begin();
         world.after(SECOND + random.nextLong(weather.gapNanosMax()), () -> next(calmNanos));
     }
@@ -160,7 +156,6 @@ public final class Faults {
     /** Stops injecting faults and heals the active ones. */
     public void end() {
         over = true;
-        if (older != null) older.end();
         net.heal();
         for (Host host : cluster.hosts()) {
             trouble(host).disarm();
@@ -178,10 +173,13 @@ public final class Faults {
         return over;
     }
 
+    /** Whether a membership fault may still begin. Under Kubernetes none does. */
+    boolean hasTime() {
+        return cluster.orchestrator() == null && world.now() <= calmNanos - (lean ? 4 : 10) * SECOND;
+    }
+
     DiskTrouble trouble(Host host) {
-        DiskTrouble trouble = troubles.get(host);
-        if (trouble == null) throw new IllegalStateException("unknown host " + host.number());
-        return trouble;
+        return Check.present(troubles.get(host));
     }
 
     private Host victim() {
@@ -191,19 +189,19 @@ public final class Faults {
     }
 
     private void strike(Host host) {
-        List<FaultKind> kinds = weather.kinds(cluster.hosts().size() > 1 && random.nextBoolean());
+        List<FaultKind> kinds = cluster.hosts().size() > 1 && random.nextBoolean() ? weather.ofMany() : weather.ofOne();
         if (kinds.isEmpty()) return;
         FaultKind drawn = kinds.get(random.nextInt(kinds.size()));
         FaultKind kind = membership.insteadOf(drawn, host);
         boolean done = switch (kind) {
             case KILL -> kill(host, false);
             case POWER_LOSS -> kill(host, true);
-            case POWER_LOSS_AT_WRITE -> arm(host, trouble -> trouble.failPower(random.nextInt(30)));
+            case POWER_LOSS_AT_WRITE -> arm(host, trouble -> trouble.arm(Failure.POWER, random.nextInt(30)));
             case KILL_AT_WRITE -> killAtWrite(host);
-            case UNREADABLE -> arm(host, trouble -> trouble.refuseReads(random.nextInt(20)));
+            case UNREADABLE -> arm(host, trouble -> trouble.arm(Failure.READ, random.nextInt(20)));
             case LONG_SYNC -> hang(host);
-            case DISK_FULL -> arm(host, trouble -> trouble.full(random.nextInt(20)));
-            case FAILED_SYNC -> arm(host, trouble -> trouble.failSync(random.nextInt(10)));
+            case DISK_FULL -> arm(host, trouble -> trouble.arm(Failure.FULL, random.nextInt(20)));
+            case FAILED_SYNC -> arm(host, trouble -> trouble.arm(Failure.SYNC, random.nextInt(10)));
             case STOP -> stop(host);
             case PLANNED_STOP -> depart(host);
             case BLACKOUT -> random.nextInt(3) == 0 && blackout();
@@ -315,7 +313,7 @@ public final class Faults {
         return switch (random.nextInt(4)) {
             case 0 -> arm(host, DiskTrouble::killProcessAtSnapshot) && network.isolate(host); // so that it needs one
             case 1, 2 -> arm(host, DiskTrouble::killProcessOnCue);
-            default -> arm(host, trouble -> trouble.killProcess(random.nextInt(60)));
+            default -> arm(host, trouble -> trouble.arm(Failure.PROCESS, random.nextInt(60)));
         };
     }
 
@@ -442,25 +440,20 @@ public final class Faults {
         boolean unanswered = String.valueOf(why.getMessage()).endsWith(NO_ANSWER);
         boolean joinsNobody =
                 unanswered && cluster.hosts().stream().allMatch(other -> other == host || other.life() == null);
-        boolean early = String.valueOf(why.getMessage()).startsWith(OTHER_MEMBERS)
-                && cluster.hosts().stream().noneMatch(other -> knows(other.life(), host));
+        boolean early = String.valueOf(why.getMessage()).startsWith(OTHER_MEMBERS) && !isKnown(host);
         return explained(host, why) || joinsNobody || early;
     }
 
     /** Whether a running member has applied the addition of this host. After a blackout, none may have yet. */
-    private boolean knows(@Nullable Life life, Host host) {
-        return life != null
-                && life.member().membership().members().stream()
-                        .anyMatch(member -> member.peerUrls().contains(cluster.peerUrl(host)));
+    private boolean isKnown(Host host) {
+        return cluster.running()
+                .flatMap(other -> other.membership().members().stream())
+                .anyMatch(member -> member.peerUrls().contains(cluster.peerUrl(host)));
     }
 
     /** Called when a process has opened its files and is about to run. Checks that nothing is missing from its log. */
     public void started(Host host) {
-        DiskTrouble trouble = trouble(host);
-        BitFlip flip = trouble.unjudged();
-        if (flip == null) return;
-        trouble.judged();
-        flip.judge(host.disk());
+        trouble(host).judgeFlip(host.disk());
     }
 
     private boolean explained(Host host, Throwable why) {

@@ -5,7 +5,6 @@ import io.binnacle.api.etcdserverpb.DowngradeRequest.DowngradeAction;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.SemVer;
-import io.binnacle.sim.world.World;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 
@@ -19,33 +18,25 @@ final class OlderData {
     private static final long SECOND = 1_000_000_000L;
     private static final SemVer OLDER = SemVer.SERVER.oneMinorBelow().minorOnly();
 
-    private final World world;
     private final Cluster cluster;
     private final SplittableRandom random;
-    private final Runnable stopAll;
-    private boolean hurries;
+    private final Faults faults;
     private boolean done;
 
-    /** Starts nothing yet. {@code stopAll} stops all members gracefully and schedules their restart. */
-    OlderData(World world, Cluster cluster, Runnable stopAll) {
-        this.world = world;
+    /** Starts nothing yet. Once the faults are over, it makes the cluster return to its own version. */
+    OlderData(Cluster cluster, Faults faults) {
         this.cluster = cluster;
-        this.random = world.stream("older-data");
-        this.stopAll = stopAll;
+        this.random = cluster.world.stream("older-data");
+        this.faults = faults;
     }
 
     /** The downgrade can start as soon as the cluster has a version. */
     void begin() {
-        if (hurries) {
+        if (faults.isOver()) {
             done = true;
             return;
         }
         ask(DowngradeAction.ENABLE, () -> later(this::untilAllAreOlder));
-    }
-
-    /** Makes the cluster return to its own version. */
-    void end() {
-        hurries = true;
     }
 
     /** Whether all members are back at their own version. */
@@ -54,7 +45,7 @@ final class OlderData {
     }
 
     private void later(Runnable step) {
-        world.after(SECOND / 5, step);
+        cluster.world.after(SECOND / 5, step);
     }
 
     /**
@@ -74,11 +65,11 @@ final class OlderData {
     }
 
     private void untilAllAreOlder() {
-        if (hurries) {
+        if (faults.isOver()) {
             cancel();
         } else if (all(member -> member.database().storageVersion().isSameMinor(OLDER))) {
-            stopAll.run();
-            world.after(random.nextLong(10 * SECOND), this::cancel);
+            faults.stopForOlderData();
+            cluster.world.after(random.nextLong(10 * SECOND), this::cancel);
         } else if (all(member -> !member.membership().downgrade().enabled())) {
             begin();
         } else {

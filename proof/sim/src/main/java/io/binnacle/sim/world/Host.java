@@ -18,6 +18,7 @@ import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.config.MemberSetup;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
+import io.binnacle.sim.world.SimCall.ClientCall;
 import io.binnacle.wal.WalConfig;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -316,7 +317,7 @@ public final class Host {
     /** Starts a call to this host's process. The call may fail immediately. */
     public @Nullable ClientCall call(
             ClientLink link, String path, Metadata headers, long timeoutNanos, Replies replies) {
-        if (life != null && !link.isCut) return life.call(link, path, headers, timeoutNanos, replies);
+        if (life != null && isReady() && !link.isCut) return life.call(link, path, headers, timeoutNanos, replies);
         Status gone = new Status(Code.UNAVAILABLE, link.isCut ? "connection timed out" : "connection refused");
         world.after(link.delayNanos() + (link.isCut ? 500_000_000L : 0), () -> replies.ended(gone));
         return null;

@@ -3,7 +3,6 @@ package io.binnacle.sim.world;
 import io.binnacle.api.kv.RaftRequest;
 import io.binnacle.backend.BackendConfig;
 import io.binnacle.base.Check;
-import io.binnacle.base.Code;
 import io.binnacle.io.Agent;
 import io.binnacle.io.ReadAhead;
 import io.binnacle.io.Waker;
@@ -33,7 +32,7 @@ import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcMethod;
-import io.binnacle.rpc.Status;
+import io.binnacle.sim.world.SimCall.ClientCall;
 import io.binnacle.wal.WalConfig;
 import java.io.IOException;
 import java.security.NoSuchAlgorithmException;
@@ -81,7 +80,6 @@ public final class Life implements PeerPort {
     private final Map<MemberThread, Seat> threads = new EnumMap<>(MemberThread.class);
     private final List<Agent> agents = new ArrayList<>();
     private final List<SimLoop> loops = new ArrayList<>();
-    private final List<Seat> loopSeats = new ArrayList<>();
     private final Map<String, RpcMethod> methods = new HashMap<>();
     private final Set<SimCall> calls = new LinkedHashSet<>();
     private @Nullable Seat running;
@@ -148,7 +146,7 @@ public final class Life implements PeerPort {
         this.peerRoutes = wired.peerRoutes();
         for (RpcMethod method : wired.methods()) methods.put(method.path(), method);
         for (MemberThread thread : MemberThread.values()) threads.put(thread, seat(wired.agents(thread)));
-        for (SimLoop loop : loops) loopSeats.add(seat(List.of(loop)));
+        for (SimLoop loop : loops) loop.waker = seat(List.of(loop));
     }
 
     /** This size, which one process in three halves any number of times if its host shrinks sizes. */
@@ -373,10 +371,6 @@ public final class Life implements PeerPort {
         return ended;
     }
 
-    void wakeLoop(int index) {
-        if (index < loopSeats.size()) loopSeats.get(index).wake(); // or else it is woken when the process begins
-    }
-
     /** One uninterrupted piece of a process's work. Returns the amount of work done. */
     interface Step {
         int run() throws Exception;
@@ -478,17 +472,9 @@ public final class Life implements PeerPort {
         }
     }
 
-    /** Starts a call to a method, or fails it immediately. */
-    @Nullable
+    /** Starts a call to one of the member's methods. */
     ClientCall call(ClientLink link, String path, Metadata headers, long timeoutNanos, Replies replies) {
-        RpcMethod method = methods.get(path);
-        if (method == null || !member.health().isReady()) {
-            Status refused = method == null
-                    ? new Status(Code.UNIMPLEMENTED, "unknown method " + path)
-                    : new Status(Code.UNAVAILABLE, "connection refused");
-            world.after(link.delayNanos(), () -> replies.ended(refused));
-            return null;
-        }
+        RpcMethod method = Check.present(methods.get(path));
         SimLoop loop = loops.get(callsBegun++ % LOOPS);
         SimCall call = new SimCall(world, this, loop, method, headers, timeoutNanos, link, replies);
         calls.add(call);
