@@ -157,7 +157,6 @@ public final class RightsCheck {
         Had atHost = had(access.host(), call.calledNanos());
         // What a caller has read or written at a revision comes after the states from before that revision.
         long revision = linearizable
-                        && call.streamedFrom() == 0
                         && !RightsModel.name(call.request()).startsWith("Auth")
                 ? call.revision()
                 : 0;
