@@ -11,6 +11,7 @@ import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.member.replication.transport.http.PeerAnswer;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.slowrequests.CapturedLog;
+import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
@@ -308,6 +309,32 @@ class AmnesiaTest {
         script.lead(c);
         script.api.removeMember(c, script.id(a));
         script.end(a);
+    }
+
+    /** One of the others counts on its vote, and the other takes itself for a learner. */
+    @Test
+    void aCopyThatAloneKnowsOfAPromotionsCommitTakesPartOnceAllHaveLongAnswered() {
+        Script two = new Script(Seed.value(), 2, 10_000);
+        Host learner = two.grow(true);
+        Host leader = two.leader();
+        two.put(leader, "k", "old");
+        two.converged();
+        long committed = two.member(leader).raft().committed();
+        two.net.overrides.drops = message -> message.commit() > committed;
+        long id = two.id(learner);
+        var promotion = two.core.proposeChange(leader, ConfChangeType.ADD_NODE, id, Member.promotion(id));
+        two.until("the leader has applied it", promotion::succeeded);
+        two.run(SECOND / 2);
+        leader.kill(false);
+        leader.disk().renewFiles();
+        two.net.overrides.drops = _ -> false;
+
+        two.start(leader);
+        two.run(60 * SECOND);
+
+        two.awaitReady(leader);
+        assertThat(two.api.value(leader, "k")).isEqualTo("old");
+        two.until("the learner votes", learner::votes);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.commands.Membership;
 import io.binnacle.member.state.config.MemberSetup.Timing;
 import io.binnacle.member.state.health.LogEnd;
+import io.binnacle.raft.NodeId;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -20,7 +21,8 @@ import org.slf4j.LoggerFactory;
  * <ol>
  *   <li>It is silent until the others show a quorum without it, whose leader has every committed entry. It then
  *       follows, and votes once it has caught up.
- *   <li>If too many voters are stale for such a quorum, it takes part, but helps only the newest log to lead.
+ *   <li>If too many voters are stale for such a quorum, it takes part, but helps only the newest log to lead. So it
+ *       does if all have long answered without finding one, as when they missed the commit of a change of members.
  *   <li>It does the same if the whole cluster was down, and a majority has long waited for the rest. All disks may have
  *       been rolled back, and the member with the newest log cannot tell that it is stale too.
  * </ol>
@@ -43,7 +45,7 @@ final class Quarantine {
     private boolean elects;
     /** Once it elects: the log that a leader must have. */
     private LogEnd awaited = LogEnd.NONE;
-    /** The ticks for which a majority has answered and none of it has served. A pause of the process adds none. */
+    /** The ticks for which enough voters have answered, and none has served. A pause of the process adds none. */
     private long waitedTicks;
 
     Quarantine(LocalMember member, GuardFile file, PeerQueries queries, PeerCheck peers) {
@@ -117,11 +119,14 @@ final class Quarantine {
         List<Long> present = others.stream().filter(peers::answers).toList();
         boolean allWereDown = present.size() >= cluster.voters() / 2
                 && present.stream().allMatch(id -> peers.report(id).starting());
-        waitedTicks = allWereDown ? waitedTicks + 1 : 0;
+        boolean allAnswer = present.size() == others.size();
+        boolean leaderless = member.raft().leadership().leader() == NodeId.NONE;
+        waitedTicks = allWereDown || (allAnswer && leaderless) ? waitedTicks + 1 : 0;
         Timing timing = member.setup().timing();
-        if (released || waitedTicks > timing.waitNanos(ABSENT_ELECTIONS_MAX) / timing.tickNanos()) {
+        boolean overdue = waitedTicks > timing.waitNanos(ABSENT_ELECTIONS_MAX) / timing.tickNanos();
+        if (released || (overdue && !allAnswer)) {
             electAmong(present, "it waits no longer for the other voters; writes that only they have are lost");
-        } else if (current(others) <= cluster.voters() / 2) {
+        } else if (overdue || current(others) <= cluster.voters() / 2) {
             electAmong(others, "no quorum is left without members on earlier states of their data");
         }
     }
