@@ -4,6 +4,7 @@ import static io.binnacle.sim.ApiCalls.putOf;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.api.etcdserverpb.AuthEnableRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
 import io.binnacle.api.etcdserverpb.LeaseCheckpoint;
 import io.binnacle.api.etcdserverpb.LeaseCheckpointRequest;
@@ -187,6 +188,24 @@ class KnownLeaseFaultsTest {
         script.put(leader, "after", "all that was logged");
 
         assertThat(timeToLive(script, leader, 7)).isGreaterThan(3000);
+    }
+
+    @Test
+    void anExpiryThatIsDeniedSinceAuthCameOnIsTriedAgainAtOnce() {
+        Script script = new Script(62, 3, 10_000);
+        Host leader = script.leader();
+        script.core.addUser("root");
+        script.api.grant(leader, 7, 2);
+        script.put(leader, "leased", "v", 7);
+        script.net.overrides.drops = message -> message.type() == MessageType.APP_RESP;
+        script.core.propose(leader, AuthEnableRequest.newBuilder());
+        script.until("the expiry is logged", () -> script.member(leader).raft().isRevoking(7));
+
+        script.net.overrides.drops = _ -> false;
+        script.run(SECOND);
+
+        assertThat(script.published(leader).auth().enabled()).isTrue();
+        assertThat(script.published(leader).leases().exists(7)).isFalse();
     }
 
     /** Its successor may have granted the lease, and a client gives up a lease that is reported missing. */

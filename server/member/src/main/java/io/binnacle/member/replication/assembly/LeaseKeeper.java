@@ -28,7 +28,10 @@ final class LeaseKeeper {
     private final Clock clock;
     private final long electionNanos;
 
-    /** The leases whose expiry in this term has no outcome yet. A second one could end the next lease of the id. */
+    /**
+     * The leases whose expiry in this term has no outcome yet. A second one could end the next lease of the id. One that
+     * has failed is tried again in the next period.
+     */
     private Set<Long> expiring = Set.of();
 
     private long primaryTerm = -1;
@@ -58,22 +61,26 @@ final class LeaseKeeper {
         // another leader may have renewed leases that expired here
         if (!leases.primary() || !member.raft().leadsSurely()) return 0;
         List<Long> expired = leases.takeExpired(EXPIRED_MAX, nanos);
-        for (Long id : expired) revoke(id, now.term());
-        return expired.size();
+        int proposed = 0;
+        for (long id : expired) {
+            // A follower may have told its client of the lease's end already, and the id may have been granted again.
+            // A revocation that is only logged holds up no expiry, since it may have been overwritten, or be denied.
+            if (member.raft().isRevoking(id) && !member.applying().isCaughtUp()) continue;
+            if (!expiring.add(id)) continue;
+            revoke(id, now.term());
+            proposed++;
+        }
+        return proposed;
     }
 
-    /** Valid only for the leader of this term, since the next may have renewed the lease. A failure is retried. */
+    /** Valid only for the leader of this term, since the next may have renewed the lease. */
     private void revoke(long leaseId, long term) {
-        // A follower may have told its client of the lease's end already, and the id may have been granted again.
-        // A revocation that is only logged holds up no expiry, since it may have been overwritten, or be denied.
-        if (member.raft().isRevoking(leaseId) && !member.applying().isCaughtUp()) return;
-        Set<Long> ofTerm = expiring;
-        if (!ofTerm.add(leaseId)) return;
         Bytes request =
                 Bytes.of(LeaseRevokeRequest.newBuilder().setID(leaseId).build().toByteArray());
         AuthView auth = member.published().auth();
         member.counts().leasesExpired.increment();
         Identity root = auth.enabled() ? new Identity(AuthView.ROOT, auth.revision()) : Identity.NONE;
+        Set<Long> ofTerm = expiring;
         member.proposals().proposeAsLeader(Kind.LEASE_REVOKE, request, root, term, outcome -> ofTerm.remove(leaseId));
     }
 

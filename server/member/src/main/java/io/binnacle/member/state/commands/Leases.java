@@ -39,8 +39,6 @@ public final class Leases implements LeaseBook {
      */
     private static final long LAST_NANOS = Lease.NEVER - TimeUnit.DAYS.toNanos(1);
 
-    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(3);
-
     private static final int LARGE_KEYS = 4096;
 
     /** The heap of a lease on a leader, which any member may become. {@code FullMemoryIT} measures it. */
@@ -322,7 +320,7 @@ public final class Leases implements LeaseBook {
 
     /**
      * Returns up to {@code most} expired leases, which this leader will not renew any more. A lease that still exists
-     * after a retry delay is returned again.
+     * at a later time is returned again, after those that have waited longer.
      */
     public List<Long> takeExpired(int most, long nowNanos) {
         List<Long> expired = new ArrayList<>();
@@ -332,7 +330,7 @@ public final class Leases implements LeaseBook {
                 enqueue(lease, lease.expiryNanos());
                 continue;
             }
-            enqueue(lease, nowNanos + RETRY_NANOS);
+            enqueue(lease, nowNanos + 1);
             expired.add(lease.id());
         }
         return expired;

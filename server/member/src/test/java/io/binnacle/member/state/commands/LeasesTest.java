@@ -153,11 +153,11 @@ class LeasesTest {
         assertThat(state.leases.takeExpired(500, 11 * SECOND - 1)).isEmpty();
         assertThat(state.leases.takeExpired(500, 11 * SECOND)).containsExactly(1L);
         assertThat(state.leases.renew(1, 11 * SECOND)).isInstanceOf(Renewal.Expired.class);
-        assertThat(state.leases.takeExpired(500, 12 * SECOND))
+        assertThat(state.leases.takeExpired(500, 11 * SECOND))
                 .as("just given out")
                 .isEmpty();
-        assertThat(state.leases.takeExpired(500, 14 * SECOND))
-                .as("not done in time")
+        assertThat(state.leases.takeExpired(500, 12 * SECOND))
+                .as("not revoked yet")
                 .containsExactly(1L);
 
         state.leases.demote();
