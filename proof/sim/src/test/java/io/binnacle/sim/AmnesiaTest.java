@@ -318,7 +318,7 @@ class AmnesiaTest {
         Host learner = two.grow(true);
         Host leader = two.leader();
         two.put(leader, "k", "old");
-        two.converged();
+        two.run(SECOND);
         long committed = two.member(leader).raft().committed();
         two.net.overrides.drops = message -> message.commit() > committed;
         long id = two.id(learner);
