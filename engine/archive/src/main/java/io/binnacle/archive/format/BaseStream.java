@@ -1,7 +1,7 @@
 package io.binnacle.archive.format;
 
-import io.binnacle.base.Digests;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Digests;
 import io.binnacle.base.text.LongWork;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,8 +1,8 @@
 package io.binnacle.archive.format;
 
-import io.binnacle.base.Digests;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Digests;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,9 +1,9 @@
 package io.binnacle.archive.format;
 
-import io.binnacle.base.Digests;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.base.Digests;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,9 +1,8 @@
 package io.binnacle.archive.journal;
 
-import io.binnacle.base.Digests;
 import io.binnacle.archive.format.ObjectName;
-import io.binnacle.archive.format.Sha256;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Digests;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.binnacle.archive.journal;
 
-import io.binnacle.base.Digests;
 import io.binnacle.archive.format.DamagedObject;
 import io.binnacle.archive.format.HashedOutput;
 import io.binnacle.archive.format.Sha256;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Digests;
 import io.binnacle.objects.ObjectStore;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;

@@ -3,11 +3,11 @@ package io.binnacle.archive.format;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.base.Digests;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.History;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.base.Digests;
 import io.binnacle.base.Seed;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -156,10 +156,7 @@ public final class RightsCheck {
         Operation call = access.operation();
         Had atHost = had(access.host(), call.calledNanos());
         // What a caller has read or written at a revision comes after the states from before that revision.
-        long revision = linearizable
-                        && !RightsModel.name(call.request()).startsWith("Auth")
-                ? call.revision()
-                : 0;
+        long revision = linearizable && !RightsModel.name(call.request()).startsWith("Auth") ? call.revision() : 0;
         if (call.response() instanceof WatchResponse watch && watch.getEventsCount() > 0)
             revision = watch.getEventsList().getLast().getKv().getModRevision();
         List<Seen> during = new ArrayList<>();

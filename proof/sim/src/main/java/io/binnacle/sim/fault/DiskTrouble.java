@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The faults currently injected into one disk's operations. */
@@ -192,6 +193,7 @@ final class DiskTrouble implements DiskFault.Plan {
     private static boolean says(Throwable why, String text) {
         for (Throwable cause = why; cause != null; cause = cause.getCause()) {
             if (String.valueOf(cause.getMessage()).contains(text)) return true;
+            if (Stream.of(cause.getSuppressed()).anyMatch(later -> says(later, text))) return true;
         }
         return false;
     }

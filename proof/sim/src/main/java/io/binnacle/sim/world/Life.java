@@ -429,7 +429,7 @@ public final class Life implements PeerPort {
             host.reopen(member.setup());
             return;
         }
-        watcher.died(this, host.disk().isOff() ? new PowerLost("a machine") : why); // also while it marked the damage
+        watcher.died(this, why);
         Check.that(ended, "a failed process is still running");
     }
 

@@ -1,7 +1,7 @@
 package io.binnacle.console.source;
 
-import io.binnacle.base.Digests;
 import io.binnacle.archive.format.Sha256;
+import io.binnacle.base.Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

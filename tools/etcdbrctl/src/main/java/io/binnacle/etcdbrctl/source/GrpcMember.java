@@ -1,7 +1,6 @@
 package io.binnacle.etcdbrctl.source;
 
 import com.google.protobuf.MessageLite;
-import io.binnacle.base.Digests;
 import io.binnacle.api.etcdserverpb.AuthRoleGetRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleListRequest;
 import io.binnacle.api.etcdserverpb.AuthStatusRequest;
@@ -21,9 +20,9 @@ import io.binnacle.api.etcdserverpb.SnapshotResponse;
 import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
-import io.binnacle.archive.format.Sha256;
 import io.binnacle.archive.journal.LiveHash;
 import io.binnacle.base.Code;
+import io.binnacle.base.Digests;
 import io.binnacle.base.TimeLimit;
 import io.binnacle.base.text.GoDuration;
 import io.binnacle.client.etcd.Client;
