@@ -17,6 +17,7 @@ import io.binnacle.member.state.commands.AuthView;
 import io.binnacle.sim.check.RightsModel.Asked;
 import io.binnacle.sim.check.RightsModel.Fact;
 import io.binnacle.sim.client.Access;
+import io.binnacle.sim.client.Endings;
 import io.binnacle.sim.client.Operation;
 import io.binnacle.sim.client.Requests;
 import io.binnacle.sim.world.Life;
@@ -129,6 +130,9 @@ public final class RightsCheck {
         if (call.outcome() == Operation.Outcome.REFUSED) {
             String why = Check.present(call.status()).message();
             if (why.endsWith("auth token")) return mayEndToken(access) || mayLackToken(access);
+            // A member that takes auth to be off passes on no name, and the entry may come after the enabling.
+            if (why.equals(Endings.NO_USER)
+                    && during.stream().map(seen -> seen.model.isOn()).distinct().count() > 1) return true;
             boolean denied = why.endsWith("permission denied");
             boolean byState = asked != null && !why.matches(".*(is old|learner)");
             if (!(denied || byState) || (call.request() instanceof WatchCreateRequest && mayEndToken(access)))

@@ -13,7 +13,9 @@ import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.World;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -102,7 +104,11 @@ public final class Timeline {
         boolean mayMiss = !retention.onlyClientsCompact() || lineage.ceiling() > 1;
         KvHistory history = lineage.history(workload.auditors().getFirst(), mayMiss, whole ? 1 : revision);
         long[] watched = watchedNanos(records, history);
-        for (WatchLog log : records.watches) WatchCheck.check(history, log, whole);
+        Set<Long> compactions = new HashSet<>();
+        for (Operation each : records.operations) {
+            if (each.request() instanceof CompactionRequest request) compactions.add(request.getRevision());
+        }
+        for (WatchLog log : records.watches) WatchCheck.check(history, compactions, log, whole);
         long inherited = lineage.inherited(history);
         KvCheck.Findings findings = KvCheck.check(history, inherited, records.operations, watched);
         var forbidden = rights.check(history, findings.leaseEnds(), records.accesses);

@@ -6,6 +6,7 @@ import io.binnacle.sim.client.KeySpan;
 import io.binnacle.sim.client.WatchLog;
 import io.binnacle.sim.world.Violation;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ final class WatchCheck {
     private static final int SHOWN = 8;
 
     private final KvHistory history;
+    private final Set<Long> compactions;
     private final WatchLog log;
     private final KeySpan range;
     /** The next expected change, as a revision and a position within it. All earlier changes have been received. */
@@ -27,17 +29,18 @@ final class WatchCheck {
     private int heard;
     private boolean unfinished; // awaiting the last fragment of a response
 
-    private WatchCheck(KvHistory history, WatchLog log) {
+    private WatchCheck(KvHistory history, Set<Long> compactions, WatchLog log) {
         this.history = history;
+        this.compactions = compactions;
         this.log = log;
         this.range = KeySpan.of(log.request().getKey(), log.request().getRangeEnd());
     }
 
     /** Checks a watcher's log. It must be whole if the watcher had time to receive everything. */
-    static void check(KvHistory history, WatchLog log, boolean hadTime) {
+    static void check(KvHistory history, Set<Long> compactions, WatchLog log, boolean hadTime) {
         boolean whole = hadTime && !log.mayEnd;
         if (whole && log.heard().isEmpty()) throw new Violation(NAME, log.name() + " was never created");
-        WatchCheck check = new WatchCheck(history, log);
+        WatchCheck check = new WatchCheck(history, compactions, log);
         long compactedAt = 0;
         for (WatchLog.Heard heard : log.heard()) {
             check.heard++;
@@ -54,6 +57,7 @@ final class WatchCheck {
                 }
             }
         }
+        check.skipReplaced(history.revision(), null);
         if (whole && check.next() != null) check.wrong("it never received", check.next());
     }
 
@@ -65,6 +69,7 @@ final class WatchCheck {
 
     private void hear(WatchLog.Events events) {
         for (Event event : events.events()) {
+            skipReplaced(event.getKv().getModRevision(), event);
             Event expected = next();
             if (expected == null || !matches(expected, event)) {
                 wrong("it received " + KvCheck.text(event) + " instead of", expected);
@@ -75,10 +80,22 @@ final class WatchCheck {
             seek(revision, place + 1);
         }
         unfinished = events.fragment();
+        if (!unfinished) skipReplaced(events.events().getLast().getKv().getModRevision(), null);
         Event following = next();
         boolean within = revision == events.events().getLast().getKv().getModRevision();
         if (within && following != null && !events.fragment()) {
             wrong("a response ends in the middle of a revision, before", following);
+        }
+    }
+
+    /** As in etcd, a compaction keeps of its own revision only each key's last change, so the others may be missing. */
+    private void skipReplaced(long upTo, @Nullable Event received) {
+        for (Event each = next(); each != null && revision <= upTo && compactions.contains(revision); each = next()) {
+            var key = each.getKv().getKey();
+            var later = history.changes(revision).stream().skip(place + 1L);
+            if (received != null && matches(each, received)) return;
+            if (later.noneMatch(change -> change.getKv().getKey().equals(key))) return;
+            seek(revision, place + 1);
         }
     }
 
@@ -90,6 +107,7 @@ final class WatchCheck {
 
     private void progress(long upTo) {
         if (upTo > history.revision()) wrong("progress " + upTo + " beyond the history", null);
+        skipReplaced(upTo, null);
         Event missing = next();
         if (missing != null && revision <= upTo) wrong("progress " + upTo + " ahead of", missing);
     }

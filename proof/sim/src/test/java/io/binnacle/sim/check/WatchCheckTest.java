@@ -1,14 +1,19 @@
 package io.binnacle.sim.check;
 
+import io.binnacle.api.etcdserverpb.RequestOp;
+import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest.FilterType;
 import io.binnacle.sim.client.WatchLog;
+import java.util.HashSet;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class WatchCheckTest {
 
     private final Story story = new Story();
+    private final Set<Long> compactions = new HashSet<>();
     private WatchLog log = new WatchLog(
             "w",
             WatchCreateRequest.newBuilder()
@@ -28,7 +33,7 @@ final class WatchCheckTest {
     }
 
     private void passes() {
-        WatchCheck.check(story.history, log, true);
+        WatchCheck.check(story.history, compactions, log, true);
     }
 
     private void finds(String what) {
@@ -120,6 +125,21 @@ final class WatchCheckTest {
         log.add(new WatchLog.Compacted(5));
         log.add(story.events(6));
         finds("instead of");
+    }
+
+    @Test
+    void aChangeThatItsOwnRevisionReplacesMayBeMissingOnlyAtACompaction() {
+        story.happens(TxnRequest.newBuilder()
+                .addSuccess(RequestOp.newBuilder().setRequestPut(Story.put("b", "5")))
+                .addSuccess(RequestOp.newBuilder().setRequestDeleteRange(Story.delete("b", "c")))
+                .build());
+        log.add(story.events(2, 3, 5, 6));
+        log.add(new WatchLog.Events(7, story.history.changes(7).subList(1, 2), false, 0));
+        finds("instead of");
+
+        compactions.add(7L);
+
+        passes();
     }
 
     @Test

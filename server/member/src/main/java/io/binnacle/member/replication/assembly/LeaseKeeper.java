@@ -29,8 +29,8 @@ final class LeaseKeeper {
     private final long electionNanos;
 
     /**
-     * The leases whose expiry in this term has no outcome yet. A second one could end the next lease of the id. One that
-     * has failed is tried again in the next period.
+     * The leases whose expiry in this term has no outcome yet. A second one could end the next lease of the id. One
+     * that has failed is tried again in the next period.
      */
     private Set<Long> expiring = Set.of();
 
