@@ -117,9 +117,10 @@ class BufferQueueRaceTest {
                 committer.doWork();
                 deadline.set(committer.nextDeadlineNanos());
             };
+            long dueNanos = store.clock.nanoTime() + MILLISECONDS.toNanos(100); // the scrub's deadline is later
             return new Race(
                     List.of(() -> store.apply(2), turn),
-                    () -> assertThat(store.woken.get() || deadline.get() != Long.MAX_VALUE)
+                    () -> assertThat(store.woken.get() || deadline.get() <= dueNanos)
                             .as("the committer is woken or has a deadline")
                             .isTrue());
         });
