@@ -182,7 +182,7 @@ class KnownLeaseFaultsTest {
         script.until("the expiry is logged", () -> script.member(leader).raft().isRevoking(7));
         script.core.propose(leader, LeaseGrantRequest.newBuilder().setID(7).setTTL(3600));
 
-        script.run(30 * SECOND); // past the timeout of a request;
+        script.run(30 * SECOND); // past the timeout of a request
         script.net.overrides.drops = _ -> false;
         script.core.settle();
         script.put(leader, "after", "all that was logged");

@@ -101,9 +101,7 @@ public final class FileCheck {
     }
 
     private void judge(Life life, long revision, long sum) {
-        Long earlier = sums.putIfAbsent(revision, sum);
-        if (earlier != null && earlier != sum)
-            throw violation(life, "has other keys at revision " + revision + " than an earlier file");
+        Invariants.agree("file", life, "revision", revision, sum, sums);
     }
 
     private static int hash(Bytes pair) {
