@@ -1,21 +1,26 @@
 package io.binnacle.bench;
 
+import java.util.Map;
+import java.util.LinkedHashMap;
+import java.util.Collections;
+import io.binnacle.bench.operations.Stopwatch;
+import io.binnacle.base.Check;
 import io.binnacle.bench.operations.Operation;
 import io.binnacle.bench.operations.Programs;
 import io.binnacle.bench.operations.Shape;
 import io.binnacle.bench.operations.Site;
-import io.binnacle.bench.operations.Site.Cost;
+import io.binnacle.bench.operations.Cost;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
- * Runs {@code bin/bench all}. The sites of all programs stand side by side, and take turns at each operation, so that
- * the turns of a pair are seconds apart. A first turn warms each site up, and does not count. A tool has none.
+ * Runs {@code bin/bench all}. The sites of all programs stand side by side, and take short turns at each operation, so
+ * that whatever slows the machine for a moment slows them all. A first run warms each site up, and does not count. A
+ * tool has none.
  *
  * @param programs ours, etcd's, and perhaps those of earlier commits
  */
@@ -25,7 +30,8 @@ record AllOperations(Options options, List<Programs> programs, Path work, PrintS
     static final String ABOUT =
             "every feature through every interface, on a warm member or three, with sizes from a seed";
 
-    private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+    private static final long RUN_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+    private static final int TURNS_PER_RUN = 6;
 
     OperationTable run() throws IOException, InterruptedException {
         Shape shape = Shape.drawn(options.seed(), options.part());
@@ -49,7 +55,7 @@ record AllOperations(Options options, List<Programs> programs, Path work, PrintS
         if (sites.size() == programs.size()) {
             for (Operation operation : operations) {
                 try {
-                    out.println(table.add(operation.name(), turns(sites, operation)));
+                    out.println(table.add(operation.name(), runs(sites, operation)));
                 } catch (IOException failed) { // the run fails, but goes on
                     out.println(failed.getMessage());
                     table.failed(operation.name());
@@ -64,26 +70,40 @@ record AllOperations(Options options, List<Programs> programs, Path work, PrintS
         }
     }
 
-    private List<List<Cost>> turns(List<Site> sites, Operation operation) throws IOException, InterruptedException {
-        List<List<Cost>> costs =
-                Stream.<List<Cost>>generate(ArrayList::new).limit(sites.size()).toList();
-        for (Site site : sites) site.cache();
-        for (int round = operation.tool().isEmpty() ? 0 : 1; round <= options.runs(); round++) {
-            for (Site site : round % 2 == 0 ? sites : sites.reversed()) {
+    /** The costs of each site's runs; none for a site that lacks the operation. */
+    private List<List<Cost>> runs(List<Site> sites, Operation operation) throws IOException, InterruptedException {
+        Map<Site, Stopwatch> watches = new LinkedHashMap<>();
+        Map<Site, List<Cost>> costs = new LinkedHashMap<>();
+        try {
+            for (Site site : sites) {
+                costs.put(site, new ArrayList<>());
                 if (!site.programs().canRun(operation)) continue;
-                try {
-                    Cost cost = site.measure(operation, (round == 0 ? 2 : 1) * TURN_NANOS / options.part());
-                    if (round == 0) {
-                        site.awaitRest();
-                    } else {
-                        costs.get(sites.indexOf(site)).add(cost);
-                    }
-                } catch (IOException failed) {
-                    throw new IOException(
-                            operation.name() + ", on " + site.programs().name() + ": " + failed, failed);
-                }
+                site.cache();
+                Stopwatch watch = new Stopwatch(site, operation);
+                watches.put(site, watch);
+                if (!operation.tool().isEmpty()) continue;
+                watch.turn(2 * RUN_NANOS / options.part());
+                watch.lap();
+                site.awaitRest();
             }
+            List<Stopwatch> order = new ArrayList<>(watches.values());
+            for (int run = 0; run < options.runs(); run++) {
+                takeTurns(order, RUN_NANOS / options.part());
+                watches.forEach((site, watch) -> Check.present(costs.get(site)).add(watch.lap()));
+            }
+            return List.copyOf(costs.values());
+        } finally {
+            watches.values().forEach(Stopwatch::close);
         }
-        return costs;
+    }
+
+    /** Completes one run of each, and reverses the order after each round. */
+    private static void takeTurns(List<Stopwatch> order, long runNanos) throws IOException, InterruptedException {
+        while (!order.stream().allMatch(watch -> watch.hasRun(runNanos))) {
+            for (Stopwatch watch : order) {
+                if (!watch.hasRun(runNanos)) watch.turn(runNanos / TURNS_PER_RUN);
+            }
+            Collections.reverse(order);
+        }
     }
 }

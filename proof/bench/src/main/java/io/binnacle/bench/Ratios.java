@@ -1,6 +1,6 @@
 package io.binnacle.bench;
 
-import io.binnacle.bench.operations.Site.Cost;
+import io.binnacle.bench.operations.Cost;
 import io.binnacle.bench.scenario.Figures;
 import java.util.Arrays;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.bench.operations.Operation;
 import io.binnacle.bench.operations.Shape;
-import io.binnacle.bench.operations.Site.Cost;
+import io.binnacle.bench.operations.Cost;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;

@@ -11,7 +11,7 @@ import io.binnacle.bench.process.MeasuredServer;
 import java.io.IOException;
 import java.util.List;
 
-/** The connection of one turn of an operation. Closing it ends that turn's streams. Not thread-safe. */
+/** The connection of one operation. Closing it ends that operation's streams. Not thread-safe. */
 final class Client implements AutoCloseable {
 
     static final long SECONDS_MAX = 120;

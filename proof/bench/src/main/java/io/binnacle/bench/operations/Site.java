@@ -36,9 +36,6 @@ public final class Site implements AutoCloseable {
     private static final long REST_MILLIS = 40;
     private static final int REST_POLLS_MAX = 100;
 
-    /** The mean of the steps of one turn. The CPU is that of the servers and the tools, without this client's. */
-    public record Cost(double nanos, double cpuNanos) {}
-
     private final Programs programs;
     private final Path directory;
     private final List<MeasuredServer> members = new ArrayList<>();
@@ -88,23 +85,6 @@ public final class Site implements AutoCloseable {
         return programs;
     }
 
-    /** Prepares the operation, and repeats its step for at least so long. */
-    public Cost measure(Operation operation, long nanosMin) throws IOException, InterruptedException {
-        try (Client client = new Client(this, operation.route())) {
-            Operation.Step step = operation.preparation().prepare(client);
-            long cpuNanos = cpuNanos();
-            long began = System.nanoTime();
-            long steps = 0;
-            long nanos;
-            do {
-                step.run();
-                steps++;
-                nanos = System.nanoTime() - began;
-            } while (operation.repeats() && nanos < nanosMin);
-            return new Cost((double) nanos / steps, (double) (cpuNanos() - cpuNanos) / steps);
-        }
-    }
-
     /** Brings the databases into the page cache. Some hosts take pages away while the other sites have their turns. */
     public void cache() throws IOException {
         for (MeasuredServer member : members) {
@@ -124,7 +104,8 @@ public final class Site implements AutoCloseable {
         }
     }
 
-    private long cpuNanos() throws IOException {
+    /** Of the servers and the tools, without this client's. */
+    long cpuNanos() throws IOException {
         long nanos = ProcReading.sum(members).cpuNanos() + ProcReading.endedChildrenCpuNanos();
         return proxy == null
                 ? nanos
