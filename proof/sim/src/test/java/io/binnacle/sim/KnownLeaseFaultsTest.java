@@ -208,6 +208,36 @@ class KnownLeaseFaultsTest {
         assertThat(script.published(leader).leases().exists(7)).isFalse();
     }
 
+    /** Of three voters, the two would be a quorum, and the forwarded request would confirm the leader by itself. */
+    @Test
+    void aLeaderAndOneFollowerOfFiveNeitherRenewNorReportALease() throws Exception {
+        for (boolean renews : List.of(true, false)) {
+            Script script = new Script(63, 5, 10_000);
+            Host leader = script.leader();
+            Host follower = script.follower();
+            script.api.grant(follower, 7, 60);
+            for (Host other : script.others(leader, follower)) script.isolate(other, true);
+
+            Answer<?> answer = renews
+                    ? script.ask(follower, Rpc.leaseKeepAlive(), ApiCalls.renewal(7))
+                    : script.ask(follower, Rpc.leaseTimeToLive(), LeaseTimeToLiveRequest.newBuilder().setID(7).build());
+
+            assertThat(answer).isInstanceOf(Answer.Failed.class);
+        }
+    }
+
+    @Test
+    void aFollowerOfThreeRenewsWithoutARoundOfHeartbeats() throws Exception {
+        Script script = new Script(64, 3, 10_000);
+        Host follower = script.follower();
+        script.api.grant(follower, 7, 60);
+        script.converged();
+        script.net.overrides.drops = _ -> true;
+
+        assertThat(script.ask(follower, Rpc.leaseKeepAlive(), ApiCalls.renewal(7)))
+                .isInstanceOf(Answer.Answered.class);
+    }
+
     /** Its successor may have granted the lease, and a client gives up a lease that is reported missing. */
     @Test
     void aLeaderThatIsCutOffReportsNoLeaseAsMissing() throws Exception {

@@ -91,9 +91,22 @@ class LinearizableReadsTest {
         script.until(what, done);
     }
 
-    /** A follower on a network where a read index takes longer than the retry interval. */
-    private Host farFollower() throws Exception {
-        script.found(3);
+    @Test
+    void aFollowerOfThreeReadsInOneRoundTrip() throws Exception {
+        Host follower = farFollower(3);
+        script.run(2 * SECOND);
+        long began = script.world.now();
+
+        CoreCalls.Read read = script.core.read(follower, "k");
+        script.until("the read", () -> read.done);
+
+        assertThat(read.value).isEqualTo("v");
+        assertThat(script.world.now() - began).isLessThan(3 * FAR_NANOS);
+    }
+
+    /** With five voters, a read index then takes longer than the retry interval. */
+    private Host farFollower(int voters) throws Exception {
+        script.found(voters);
         script.put(script.leader(), "k", "v");
         script.net.overrides.latencyNanos = FAR_NANOS;
         return script.follower();
@@ -101,7 +114,7 @@ class LinearizableReadsTest {
 
     @Test
     void aResponseToAnEarlierAttemptCompletesTheRound() throws Exception {
-        CoreCalls.Read read = script.core.read(farFollower(), "k");
+        CoreCalls.Read read = script.core.read(farFollower(5), "k");
         script.until("the read", () -> read.done);
 
         assertThat(read.refusal).isNull();
@@ -110,7 +123,7 @@ class LinearizableReadsTest {
 
     @Test
     void aResponseToAnEarlierRoundDoesNot() throws Exception {
-        Host follower = farFollower();
+        Host follower = farFollower(5);
         CoreCalls.Read first = script.core.read(follower, "k");
         script.until("the first read", () -> first.done); // its retry is still in flight
         long began = script.world.now();

@@ -1,5 +1,8 @@
 package io.binnacle.raft.core;
 
+import io.binnacle.raft.quorum.VoteResult;
+import io.binnacle.raft.quorum.Ballot.Vote;
+import io.binnacle.raft.quorum.Ballot;
 import io.binnacle.base.Bytes;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.EntrySlice;
@@ -42,13 +45,22 @@ record Reads(Core core, Replication replication) {
 
     private void confirm(Message request) {
         long index = core.log.committed();
-        if (core.isSoleVoter() || core.options.readOnly() == ReadOnlyOption.LEASE_BASED) {
+        if (isQuorumWith(request.from()) || core.options.readOnly() == ReadOnlyOption.LEASE_BASED) {
             answer(request, index);
             return;
         }
         core.reads.add(request, index);
         core.reads.confirmOwn(core.id);
         replication.heartbeatToAll(core.reads.heartbeatContext());
+    }
+
+    /**
+     * Whether this member and the one that asks are a quorum. That one drops the answer if it is in a later term by then,
+     * so taking it confirms as much as a response to a heartbeat.
+     */
+    private boolean isQuorumWith(long asker) {
+        Ballot both = id -> id == core.id || id == asker ? Vote.YES : Vote.MISSING;
+        return core.tracker.configuration().voters().result(both) == VoteResult.WON;
     }
 
     /** Handles a follower's heartbeat response. */

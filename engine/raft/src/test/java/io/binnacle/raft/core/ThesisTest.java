@@ -206,7 +206,7 @@ final class ThesisTest {
 
     @Test // §6.4
     void readIndexIsAnsweredAfterAQuorumHasConfirmedTheLeader() {
-        TestNet net = new TestNet(3, false, false).elect(1).isolate(1);
+        TestNet net = new TestNet(5, false, false).elect(1).isolate(1);
         net.node(1).readIndex(Bytes.utf8("alone"));
         net.settle();
         assertThat(net.reads).isEmpty();
@@ -215,6 +215,20 @@ final class ThesisTest {
         net.settle();
         assertThat(net.reads).extracting(state -> state.context().toUtf8()).contains("through a follower", "alone");
         assertThat(net.reads).allMatch(state -> state.index() == 3);
+    }
+
+    @Test
+    void aFollowerThatIsAQuorumWithTheLeaderNeedsNoHeartbeatButMustStillBeInItsTerm() {
+        TestNet net = new TestNet(3, false, false).elect(1);
+        net.node(3).readIndex(Bytes.utf8("in time"));
+        net.settle();
+        assertThat(net.sent(MessageType.HEARTBEAT)).isEmpty();
+        Message answer = net.sent(MessageType.READ_INDEX_RESP).getFirst();
+
+        net.isolate(1).elect(2).node(3).step(answer);
+        net.settle();
+
+        assertThat(net.reads).extracting(state -> state.context().toUtf8()).containsExactly("in time");
     }
 
     @Test // §6.4

@@ -27,7 +27,7 @@ public final class LeaderCalls {
 
     public LeaderCalls(LocalMember member, OtherMembers others) {
         this.member = member;
-        this.others = others;
+        this.others = new OtherMembers(Forwarder.naming(member, others.calls()));
     }
 
     /** One attempt. */

@@ -77,7 +77,7 @@ public record LeaderLeases(LocalMember member, LeaderCalls leader) {
     }
 
     private void renewKnown(Loop loop, long id, Consumer<Reply<Long>> then) {
-        renewHere(member, loop, List.of(id), results -> renewed(loop, id, results.getFirst(), then));
+        renewHere(member, loop, Forwarder.NONE, List.of(id), results -> renewed(loop, id, results.getFirst(), then));
     }
 
     private void renewed(Loop loop, long id, Leases.Renewal renewal, Consumer<Reply<Long>> then) {
@@ -110,11 +110,11 @@ public record LeaderLeases(LocalMember member, LeaderCalls leader) {
      *
      * @param then gets a result for each lease, on the event loop
      */
-    static void renewHere(LocalMember member, Loop loop, List<Long> ids, Consumer<List<Leases.Renewal>> then) {
+    static void renewHere(LocalMember member, Loop loop, Forwarder forwarder, List<Long> ids, Consumer<List<Leases.Renewal>> then) {
         Leadership before = member.raft().leadership();
         List<Leases.Renewal> results = new ArrayList<>(ids.size());
         for (long id : ids) results.add(renewNow(member, id));
-        if (before.leadsAlone() || results.stream().noneMatch(Leases.Renewal.Renewed.class::isInstance)) {
+        if (forwarder.confirms(member, before) || results.stream().noneMatch(Leases.Renewal.Renewed.class::isInstance)) {
             then.accept(results);
             return;
         }

@@ -64,7 +64,7 @@ record LeaseHttp(LocalMember member) {
     private void renew(HttpExchange exchange, long id) {
         if (exchange.ended()) return;
         LeaderLeases.renewHere(
-                member, exchange.loop(), List.of(id), results -> renewed(exchange, id, results.getFirst()));
+                member, exchange.loop(), Forwarder.in(exchange.headers()), List.of(id), results -> renewed(exchange, id, results.getFirst()));
     }
 
     private void renewed(HttpExchange exchange, long id, Leases.Renewal renewal) {
@@ -94,14 +94,15 @@ record LeaseHttp(LocalMember member) {
 
     void times(HttpExchange exchange) {
         this.<LeaseInternalRequest>read(exchange, LeaseInternalRequest.parser(), request -> {
-            if (request.hasLeaseTimeToLiveRequest()) {
-                LeaderLeases.whenConfirmed(
-                        member,
-                        exchange.loop(),
-                        () -> times(exchange, request.getLeaseTimeToLiveRequest()),
-                        () -> notPrimary(exchange));
-            } else {
+            if (!request.hasLeaseTimeToLiveRequest()) {
                 PeerHttp.error(exchange, 400, "error unmarshalling request"); // etcd drops the connection here
+                return;
+            }
+            Runnable report = () -> times(exchange, request.getLeaseTimeToLiveRequest());
+            if (Forwarder.in(exchange.headers()).confirms(member, member.raft().leadership())) {
+                report.run();
+            } else {
+                LeaderLeases.whenConfirmed(member, exchange.loop(), report, () -> notPrimary(exchange));
             }
         });
     }

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * request's event loop.
  *
  * <ol>
- *   <li>The leader renews every lease that it knows, and asks a quorum, once for all of them.
+ *   <li>The leader renews every lease that it knows, and asks a quorum once for all of them, unless the follower
+ *       as its {@link Forwarder} is enough.
  *   <li>It catches up before it judges any other, and clears a checkpoint before it calls a lease renewed.
  *   <li>It responds once that is done, or half an election timeout after the first step. The follower asks again for
  *       each lease that has no result by then, and for an expired one, whose revocation the others must not wait for.
@@ -105,7 +106,7 @@ final class RenewalBatch {
     private void renew(List<Integer> places) {
         if (exchange.ended() || places.isEmpty()) return;
         List<Long> leases = places.stream().map(at -> ids[at]).toList();
-        LeaderLeases.renewHere(member, exchange.loop(), leases, renewals -> {
+        LeaderLeases.renewHere(member, exchange.loop(), Forwarder.in(exchange.headers()), leases, renewals -> {
             for (int next = 0; next < places.size(); next++) renewed(places.get(next), renewals.get(next));
             if (patience != null || exchange.ended()) return;
             patience = exchange.loop()
