@@ -12,6 +12,8 @@ public record HeapShares(long heapBytes) {
 
     private static final long MIB = 1 << 20;
     private static final long ARRAY_HEADER_BYTES = 16;
+    /** The size of the collector's regions, as the launcher sets it. */
+    private static final long REGION_BYTES = 2 * MIB;
     private static final long IDLE_BYTES = 16 * MIB; // what a member holds without keys or clients
 
     /** For log entries that a member still lacks. */
@@ -119,10 +121,11 @@ public record HeapShares(long heapBytes) {
         return Math.min(heapBytes / 16, 32 * MIB);
     }
 
-    /** The heap that an array of bytes takes. From half a MiB on, the collector gives it whole regions of a MiB. */
+    /** The heap that an array of bytes takes at most. A large one may leave half a region unused, or has whole ones. */
     public static long arrayBytes(int length) {
         long bytes = length + ARRAY_HEADER_BYTES;
-        return bytes < MIB / 2 ? bytes : Math.ceilDiv(bytes, MIB) * MIB;
+        long unit = bytes <= REGION_BYTES / 2 ? REGION_BYTES / 2 : REGION_BYTES;
+        return bytes < REGION_BYTES / 4 ? bytes : Math.ceilDiv(bytes, unit) * unit;
     }
 
     private long writeBytes() {

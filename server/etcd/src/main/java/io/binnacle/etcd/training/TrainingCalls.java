@@ -1,5 +1,7 @@
 package io.binnacle.etcd.training;
 
+import io.binnacle.api.v3lockpb.UnlockRequest;
+import io.binnacle.api.v3lockpb.LockRequest;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
@@ -26,6 +28,7 @@ import java.util.function.IntFunction;
 final class TrainingCalls {
     private static final int KEYS = 1000;
     private static final long LEASE = 4711;
+    private static final ByteString LOCK = ByteString.copyFromUtf8("/lock");
     private static final ByteString END = ByteString.copyFromUtf8("z");
     private static final ByteString VALUE = ByteString.copyFrom(new byte[2048]);
 
@@ -46,7 +49,7 @@ final class TrainingCalls {
     }
 
     /**
-     * Sends puts, gets and guarded updates: mostly one at a time, as under a light load. Now and then they come as a
+     * Sends puts, gets, guarded updates, renewals and locks: mostly one at a time, as under a light load. Now and then they come as a
      * burst, with lists that are long enough to need permits.
      */
     void frequent(int rounds) throws IOException {
@@ -55,6 +58,8 @@ final class TrainingCalls {
             together("KV/Put", count, number -> put(number).setLease(number % 10 == 0 ? LEASE : 0));
             together("KV/Range", count, number -> get(number).setSerializable(number % 4 == 0));
             together("KV/Txn", count, TrainingCalls::guardedUpdate);
+            once("Lease/LeaseKeepAlive", LeaseKeepAliveRequest.newBuilder().setID(LEASE));
+            lock();
             if (count > 1)
                 together("KV/Range", count, number -> get(0).setRangeEnd(END).setLimit(2L * count));
             sent += count;
@@ -79,6 +84,13 @@ final class TrainingCalls {
         once("KV/Compact", CompactionRequest.newBuilder().setRevision(sent));
         once("Maintenance/Status", StatusRequest.newBuilder());
         once("Cluster/MemberList", MemberListRequest.newBuilder());
+    }
+
+    private void lock() throws IOException {
+        LockRequest lock = LockRequest.newBuilder().setName(LOCK).setLease(LEASE).build();
+        ByteString key = LOCK.concat(ByteString.copyFromUtf8("/" + Long.toHexString(LEASE)));
+        connection.call("/v3lockpb.Lock/Lock", List.of(lock.toByteArray()));
+        connection.call("/v3lockpb.Lock/Unlock", List.of(UnlockRequest.newBuilder().setKey(key).build().toByteArray()));
     }
 
     private void watch(WatchCreateRequest.Builder watch) throws IOException {

@@ -39,7 +39,7 @@ final class SnapshotCall implements CallReceiver {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotCall.class);
     private static final int PIECE_BYTES = 32 * 1024;
     /**
-     * Messages per offloaded read. From half a megabyte on, G1 gives an array a region of its own, and a stream of
+     * Messages per offloaded read. From a megabyte on, G1 gives an array a region of its own, and a stream of
      * those makes it mark the whole heap again and again.
      */
     private static final int PIECES_PER_TURN = 15;
