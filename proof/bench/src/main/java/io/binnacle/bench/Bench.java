@@ -69,8 +69,8 @@ public final class Bench {
         }
         Path work = root.resolve("proof/bench/target/work");
         Scale scale = new Scale(options.part());
-        Bed a = new Bed(options.a(), work.resolve("a"), scale, options.etcdBenchmark());
-        Bed b = new Bed(options.b(), work.resolve("b"), scale, options.etcdBenchmark());
+        Bed a = new Bed(options.a(), work.resolve("a"), scale);
+        Bed b = new Bed(options.b(), work.resolve("b"), scale);
         Contender ofA = contender(options.a());
         Contender ofB = contender(options.b());
         Contender first = ofA.apartFrom(ofB, "A");

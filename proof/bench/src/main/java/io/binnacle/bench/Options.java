@@ -1,7 +1,6 @@
 package io.binnacle.bench;
 
 import io.binnacle.bench.scenario.Scale;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -20,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param list whether to only list the scenarios
  * @param a the first server's command
  * @param b the second server's command
- * @param etcdBenchmark etcd's load generator; null if it was not found
  * @param out where results are written
  * @param seed gives the sizes of {@code all}
  * @param only is found in the names of the operations that {@code all} runs
@@ -33,7 +31,6 @@ record Options(
         boolean list,
         List<String> a,
         List<String> b,
-        @Nullable Path etcdBenchmark,
         Path out,
         long seed,
         Pattern only,
@@ -115,7 +112,6 @@ record Options(
                 }
             }
         }
-        Path benchmark = etcd.resolveSibling("benchmark").resolve("benchmark");
         return new Options(
                 List.copyOf(names),
                 runs > 0
@@ -125,7 +121,6 @@ record Options(
                 list,
                 a,
                 b,
-                Files.isExecutable(benchmark) ? benchmark : null,
                 out != null
                         ? out
                         : root.resolve(part == Scale.QUICK_PART ? "proof/bench/target/RESULTS-quick.md" : RECORDED),

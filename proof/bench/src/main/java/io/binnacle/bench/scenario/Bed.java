@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A scenario's test bed: a server command, a directory and a scale. Not thread-safe.
@@ -21,13 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param command starts the server
  * @param directory reserved for this server's runs
  * @param scale the workload size
- * @param etcdBenchmark etcd's load generator; null if it is absent
  */
 public record Bed(
         List<String> command,
         Path directory,
-        Scale scale,
-        @Nullable Path etcdBenchmark) {
+        Scale scale) {
 
     /** Fills a store. */
     @FunctionalInterface
@@ -46,7 +43,7 @@ public record Bed(
 
     /** The same directory with another server. */
     Bed with(List<String> other) {
-        return new Bed(other, directory, scale, etcdBenchmark);
+        return new Bed(other, directory, scale);
     }
 
     /** Starts the server on an empty directory. */

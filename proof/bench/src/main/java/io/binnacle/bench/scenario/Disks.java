@@ -66,7 +66,7 @@ final class Disks implements Scenario {
         Load writers = new H2Load(PUT, 10, 20); // a client in Java would take a third of two cores
         long count = bed.scale().count(WRITES);
         writers.run(leader, count);
-        figures.add("200 writers: ", Throughput.measure(disks.members(), leader, writers, count, true));
+        figures.add("200 writers: ", Throughput.measure(disks.members(), leader, writers, count));
     }
 
     /** At the paced rate, the JVMs of the members and of the client would need minutes to compile these paths. */
