@@ -1,20 +1,20 @@
 package io.binnacle.bench;
 
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.Collections;
-import io.binnacle.bench.operations.Stopwatch;
 import io.binnacle.base.Check;
+import io.binnacle.bench.operations.Cost;
 import io.binnacle.bench.operations.Operation;
 import io.binnacle.bench.operations.Programs;
 import io.binnacle.bench.operations.Shape;
 import io.binnacle.bench.operations.Site;
-import io.binnacle.bench.operations.Cost;
+import io.binnacle.bench.operations.Stopwatch;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -72,6 +72,7 @@ record AllOperations(Options options, List<Programs> programs, Path work, PrintS
 
     /** The costs of each site's runs; none for a site that lacks the operation. */
     private List<List<Cost>> runs(List<Site> sites, Operation operation) throws IOException, InterruptedException {
+        long runNanos = RUN_NANOS / options.part();
         Map<Site, Stopwatch> watches = new LinkedHashMap<>();
         Map<Site, List<Cost>> costs = new LinkedHashMap<>();
         try {
@@ -82,13 +83,13 @@ record AllOperations(Options options, List<Programs> programs, Path work, PrintS
                 Stopwatch watch = new Stopwatch(site, operation);
                 watches.put(site, watch);
                 if (!operation.tool().isEmpty()) continue;
-                watch.turn(2 * RUN_NANOS / options.part());
+                watch.turn(2 * runNanos, 2 * runNanos);
                 watch.lap();
                 site.awaitRest();
             }
             List<Stopwatch> order = new ArrayList<>(watches.values());
             for (int run = 0; run < options.runs(); run++) {
-                takeTurns(order, RUN_NANOS / options.part());
+                takeTurns(order, runNanos);
                 watches.forEach((site, watch) -> Check.present(costs.get(site)).add(watch.lap()));
             }
             return List.copyOf(costs.values());
@@ -101,7 +102,7 @@ record AllOperations(Options options, List<Programs> programs, Path work, PrintS
     private static void takeTurns(List<Stopwatch> order, long runNanos) throws IOException, InterruptedException {
         while (!order.stream().allMatch(watch -> watch.hasRun(runNanos))) {
             for (Stopwatch watch : order) {
-                if (!watch.hasRun(runNanos)) watch.turn(runNanos / TURNS_PER_RUN);
+                if (!watch.hasRun(runNanos)) watch.turn(runNanos / TURNS_PER_RUN, runNanos);
             }
             Collections.reverse(order);
         }

@@ -2,9 +2,9 @@ package io.binnacle.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.bench.operations.Cost;
 import io.binnacle.bench.operations.Operation;
 import io.binnacle.bench.operations.Shape;
-import io.binnacle.bench.operations.Cost;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;

@@ -21,10 +21,7 @@ import java.util.stream.Stream;
  * @param directory reserved for this server's runs
  * @param scale the workload size
  */
-public record Bed(
-        List<String> command,
-        Path directory,
-        Scale scale) {
+public record Bed(List<String> command, Path directory, Scale scale) {
 
     /** Fills a store. */
     @FunctionalInterface

@@ -16,8 +16,7 @@ final class Throughput {
     /**
      * Runs a load on one cluster member, reading all counters before and after. CPU time is summed over all members.
      */
-    static Figures measure(
-            List<MeasuredServer> cluster, MeasuredServer server, Load load, long requests)
+    static Figures measure(List<MeasuredServer> cluster, MeasuredServer server, Load load, long requests)
             throws IOException, InterruptedException {
         long revisionBefore = ServerState.revision(server);
         Metrics metricsBefore = server.metrics();
