@@ -14,6 +14,7 @@ public record HeapShares(long heapBytes) {
     private static final long ARRAY_HEADER_BYTES = 16;
     /** The size of the collector's regions, as the launcher sets it. */
     private static final long REGION_BYTES = 2 * MIB;
+
     private static final long IDLE_BYTES = 16 * MIB; // what a member holds without keys or clients
 
     /** For log entries that a member still lacks. */

@@ -220,7 +220,10 @@ class KnownLeaseFaultsTest {
 
             Answer<?> answer = renews
                     ? script.ask(follower, Rpc.leaseKeepAlive(), ApiCalls.renewal(7))
-                    : script.ask(follower, Rpc.leaseTimeToLive(), LeaseTimeToLiveRequest.newBuilder().setID(7).build());
+                    : script.ask(
+                            follower,
+                            Rpc.leaseTimeToLive(),
+                            LeaseTimeToLiveRequest.newBuilder().setID(7).build());
 
             assertThat(answer).isInstanceOf(Answer.Failed.class);
         }

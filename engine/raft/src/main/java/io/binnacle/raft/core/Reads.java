@@ -1,8 +1,5 @@
 package io.binnacle.raft.core;
 
-import io.binnacle.raft.quorum.VoteResult;
-import io.binnacle.raft.quorum.Ballot.Vote;
-import io.binnacle.raft.quorum.Ballot;
 import io.binnacle.base.Bytes;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.EntrySlice;
@@ -11,6 +8,9 @@ import io.binnacle.raft.MessageType;
 import io.binnacle.raft.NodeId;
 import io.binnacle.raft.ReadOnlyOption;
 import io.binnacle.raft.ReadState;
+import io.binnacle.raft.quorum.Ballot;
+import io.binnacle.raft.quorum.Ballot.Vote;
+import io.binnacle.raft.quorum.VoteResult;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -55,8 +55,8 @@ record Reads(Core core, Replication replication) {
     }
 
     /**
-     * Whether this member and the one that asks are a quorum. That one drops the answer if it is in a later term by then,
-     * so taking it confirms as much as a response to a heartbeat.
+     * Whether this member and the one that asks are a quorum. That one drops the answer if it is in a later term by
+     * then, so taking it confirms as much as a response to a heartbeat.
      */
     private boolean isQuorumWith(long asker) {
         Ballot both = id -> id == core.id || id == asker ? Vote.YES : Vote.MISSING;

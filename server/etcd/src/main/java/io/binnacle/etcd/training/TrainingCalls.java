@@ -1,7 +1,5 @@
 package io.binnacle.etcd.training;
 
-import io.binnacle.api.v3lockpb.UnlockRequest;
-import io.binnacle.api.v3lockpb.LockRequest;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
@@ -19,6 +17,8 @@ import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
+import io.binnacle.api.v3lockpb.LockRequest;
+import io.binnacle.api.v3lockpb.UnlockRequest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,8 +49,8 @@ final class TrainingCalls {
     }
 
     /**
-     * Sends puts, gets, guarded updates, renewals and locks: mostly one at a time, as under a light load. Now and then they come as a
-     * burst, with lists that are long enough to need permits.
+     * Sends puts, gets, guarded updates, renewals and locks: mostly one at a time, as under a light load. Now and then
+     * they come as a burst, with lists that are long enough to need permits.
      */
     void frequent(int rounds) throws IOException {
         for (int round = 1; round <= rounds; round++) {
@@ -87,10 +87,13 @@ final class TrainingCalls {
     }
 
     private void lock() throws IOException {
-        LockRequest lock = LockRequest.newBuilder().setName(LOCK).setLease(LEASE).build();
+        LockRequest lock =
+                LockRequest.newBuilder().setName(LOCK).setLease(LEASE).build();
         ByteString key = LOCK.concat(ByteString.copyFromUtf8("/" + Long.toHexString(LEASE)));
         connection.call("/v3lockpb.Lock/Lock", List.of(lock.toByteArray()));
-        connection.call("/v3lockpb.Lock/Unlock", List.of(UnlockRequest.newBuilder().setKey(key).build().toByteArray()));
+        connection.call(
+                "/v3lockpb.Lock/Unlock",
+                List.of(UnlockRequest.newBuilder().setKey(key).build().toByteArray()));
     }
 
     private void watch(WatchCreateRequest.Builder watch) throws IOException {

@@ -21,7 +21,8 @@ record Forwarder(long id, long term) {
     /** Names this member in each request, with the term that it has when the request leaves. */
     static PeerCalls naming(LocalMember member, PeerCalls calls) {
         return (urls, method, path, headers, body, timeoutNanos, then) -> {
-            String self = Member.hex(member.id()) + " " + Member.hex(member.raft().leadership().term());
+            String self = Member.hex(member.id()) + " "
+                    + Member.hex(member.raft().leadership().term());
             calls.call(urls, method, path, headers.and(Metadata.of(HEADER, self)), body, timeoutNanos, then);
         };
     }
@@ -46,7 +47,8 @@ record Forwarder(long id, long term) {
         Membership.State cluster = member.membership();
         boolean pair = id != member.id() && votes(cluster, id) && votes(cluster, member.id());
         // With an entry of its own term, it has applied all that earlier leaders have committed.
-        boolean leads = view.local() && view.term() == term && member.published().appliedTerm() == term;
+        boolean leads =
+                view.local() && view.term() == term && member.published().appliedTerm() == term;
         return leads && pair && cluster.voters() <= VOTERS_MAX;
     }
 

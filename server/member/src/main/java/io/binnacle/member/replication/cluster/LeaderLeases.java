@@ -110,11 +110,13 @@ public record LeaderLeases(LocalMember member, LeaderCalls leader) {
      *
      * @param then gets a result for each lease, on the event loop
      */
-    static void renewHere(LocalMember member, Loop loop, Forwarder forwarder, List<Long> ids, Consumer<List<Leases.Renewal>> then) {
+    static void renewHere(
+            LocalMember member, Loop loop, Forwarder forwarder, List<Long> ids, Consumer<List<Leases.Renewal>> then) {
         Leadership before = member.raft().leadership();
         List<Leases.Renewal> results = new ArrayList<>(ids.size());
         for (long id : ids) results.add(renewNow(member, id));
-        if (forwarder.confirms(member, before) || results.stream().noneMatch(Leases.Renewal.Renewed.class::isInstance)) {
+        if (forwarder.confirms(member, before)
+                || results.stream().noneMatch(Leases.Renewal.Renewed.class::isInstance)) {
             then.accept(results);
             return;
         }

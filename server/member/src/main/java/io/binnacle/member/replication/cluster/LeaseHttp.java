@@ -64,7 +64,11 @@ record LeaseHttp(LocalMember member) {
     private void renew(HttpExchange exchange, long id) {
         if (exchange.ended()) return;
         LeaderLeases.renewHere(
-                member, exchange.loop(), Forwarder.in(exchange.headers()), List.of(id), results -> renewed(exchange, id, results.getFirst()));
+                member,
+                exchange.loop(),
+                Forwarder.in(exchange.headers()),
+                List.of(id),
+                results -> renewed(exchange, id, results.getFirst()));
     }
 
     private void renewed(HttpExchange exchange, long id, Leases.Renewal renewal) {
