@@ -106,7 +106,7 @@ public final class BoltCursor {
     private @Nullable LeafImage image(Page page) {
         if (copies != Copies.SINGLE && imaged != page) {
             imaged = page;
-            image = copies == Copies.PASSING ? LeafImage.over(image, page) : LeafImage.of(page);
+            image = copies == Copies.PASSING ? LeafImage.passing(page) : LeafImage.of(page);
         }
         return image;
     }

@@ -311,6 +311,10 @@ public final class BoltWriter {
         return pages.load(id, base.hwm());
     }
 
+    Page loadUnchecked(long id) {
+        return pages.loadUnchecked(id, base.hwm());
+    }
+
     Pages pages() {
         return pages;
     }

@@ -42,13 +42,17 @@ final class Checksum {
 
     static int of(ByteBuffer page, int gapAt, int end) {
         CRC32C sum = new CRC32C();
-        byte[] piece = PIECE.get();
-        add(sum, page, 0, gapAt, piece);
-        add(sum, page, gapAt + Integer.BYTES, end, piece);
+        add(sum, page, 0, gapAt);
+        add(sum, page, gapAt + Integer.BYTES, end);
         return (int) sum.getValue();
     }
 
-    private static void add(CRC32C sum, ByteBuffer page, int from, int to, byte[] piece) {
+    private static void add(CRC32C sum, ByteBuffer page, int from, int to) {
+        if (page.hasArray()) {
+            sum.update(page.array(), page.arrayOffset() + from, to - from);
+            return;
+        }
+        byte[] piece = PIECE.get();
         for (int at = from, length; at < to; at += length) {
             length = Math.min(piece.length, to - at);
             page.get(at, piece, 0, length);

@@ -6,33 +6,28 @@ import org.jspecify.annotations.Nullable;
 /** A bulk copy of a leaf page, whose keys and values are slices of one array. */
 final class LeafImage {
 
-    private static final int REUSED_BYTES_MAX = 256 << 10;
-
     private final long id;
     private final byte[] bytes;
     private final int pageBytes;
 
-    private LeafImage(Page page, byte[] bytes) {
-        this.id = page.id;
+    private LeafImage(long id, byte[] bytes, int pageBytes) {
+        this.id = id;
         this.bytes = bytes;
-        this.pageBytes = lengthOf(page);
-        page.memory.get(page.base, bytes, 0, pageBytes);
+        this.pageBytes = pageBytes;
     }
 
     /** Copies a page for good. Returns null for a page with overflow, which a kept key would hold on to. */
     static @Nullable LeafImage of(Page page) {
-        return page.span == 1 ? new LeafImage(page, new byte[lengthOf(page)]) : null;
+        int length = page.memory.capacity() - page.base;
+        return page.span == 1
+                ? new LeafImage(page.id, page.copy(page.base, length).array(), length)
+                : null;
     }
 
-    /** Copies a page over an earlier image, if that is long enough. Returns null for a very long page. */
-    static @Nullable LeafImage over(@Nullable LeafImage used, Page page) {
-        int length = lengthOf(page);
-        if (length > REUSED_BYTES_MAX) return null;
-        return new LeafImage(page, used != null && used.bytes.length >= length ? used.bytes : new byte[length]);
-    }
-
-    private static int lengthOf(Page page) {
-        return page.memory.capacity() - page.base;
+    /** Like {@link #of}, but shares the copy that a {@linkplain Pages#passing pass} has made, while that lasts. */
+    static @Nullable LeafImage passing(Page page) {
+        boolean copied = page.base == 0 && page.memory.hasArray() && page.memory.arrayOffset() == 0;
+        return copied ? new LeafImage(page.id, page.memory.array(), page.memory.capacity()) : of(page);
     }
 
     Bytes key(int index) {

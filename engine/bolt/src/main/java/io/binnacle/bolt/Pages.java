@@ -55,14 +55,40 @@ final class Pages {
         return load(due ? lasting : again, id, hwm, period, due);
     }
 
-    /** A reader for the leaves of one tree, in one pass. */
+    /** A reader for the leaves of one tree, in one pass. Each page is copied once, for its check and for its use. */
     PageSource.Reader passing() {
-        return source.passing();
+        return new Passing(source.passing());
+    }
+
+    private static final class Passing implements PageSource.Reader {
+        /** A longer page stays in place, where its values are copied one at a time. */
+        private static final int BYTES_MAX = 256 << 10;
+
+        private final PageSource.Reader source;
+        private ByteBuffer copy = ByteBuffer.allocate(0);
+
+        Passing(PageSource.Reader source) {
+            this.source = source;
+        }
+
+        @Override
+        public ByteBuffer read(long offset, long length) throws IOException {
+            ByteBuffer page = source.read(offset, length);
+            if (length > BYTES_MAX) return page;
+            if (copy.capacity() < length) copy = ByteBuffer.allocate((int) length);
+            page.get(0, copy.array(), 0, (int) length);
+            return copy.slice(0, (int) length).order(ByteOrder.LITTLE_ENDIAN);
+        }
     }
 
     /** Like {@link #load}, but the checksum is always checked. */
     Page loadAnew(long id, long hwm) {
         return load(lasting, id, hwm, source.period(), true);
+    }
+
+    /** Like {@link #load}, without the checksum. For an estimate, since the page may be damaged. */
+    Page loadUnchecked(long id, long hwm) {
+        return load(lasting, id, hwm, PageSource.COPIES, false);
     }
 
     /** Like {@link #loadAnew}, but a leaf is valid only until the reader's next page. */

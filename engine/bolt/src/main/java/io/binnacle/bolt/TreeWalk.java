@@ -4,7 +4,6 @@ import io.binnacle.base.Bytes;
 import io.binnacle.io.PageSource;
 import java.util.BitSet;
 import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Visits every page reachable from a root, including nested buckets, parents first. Reaching a page twice counts as
@@ -29,7 +28,6 @@ final class TreeWalk {
 
     private long unsummed;
     private long firstLeaf;
-    private @Nullable LeafImage image;
 
     TreeWalk(Pages pages, long hwm) {
         this.pages = pages;
@@ -58,8 +56,7 @@ final class TreeWalk {
         if (firstLeaf == 0) firstLeaf = leaf.id;
         // In a file that outgrows memory, what the kernel reads ahead may be gone again before the walk needs it.
         if (!pages.isScattered() && !pages.isCached(firstLeaf, 1)) pages.scattered();
-        LeafImage copy = LeafImage.over(image, leaf);
-        image = copy;
+        LeafImage copy = LeafImage.passing(leaf);
         for (int at = 0; at < leaf.count; at++) {
             visitor.accept(copy == null ? leaf.key(at) : copy.key(at), copy == null ? leaf.value(at) : copy.value(at));
         }

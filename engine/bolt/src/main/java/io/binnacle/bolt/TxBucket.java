@@ -183,7 +183,8 @@ final class TxBucket {
         while (start < last && pages.span(branch.child(start)) > 1) start++; // large values are left in place
         int end = start;
         PageFill fill = new PageFill(splitBytes());
-        while (end < last && pages.span(branch.child(end)) == 1) fill.add(tx.load(branch.child(end++)));
+        // The merge checks the leaves that it takes.
+        while (end < last && pages.span(branch.child(end)) == 1) fill.add(tx.loadUnchecked(branch.child(end++)));
         int leaves = end - start;
         int saved = leaves - fill.pages();
         if (saved > 0) merge(branch.id, from, start, leaves);
