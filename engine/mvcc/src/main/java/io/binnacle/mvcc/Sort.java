@@ -10,7 +10,6 @@ import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.mvcc.index.KeyRevision;
 import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -130,17 +129,21 @@ public final class Sort {
      * @param bare whether the response needs only what the index knows of a pair
      */
     Pairs.Sorted of(Pairs.Walked walked, boolean bare) {
-        Comparator<Candidate> order = order();
-        PriorityQueue<Candidate> lastFirst = new PriorityQueue<>(order.reversed());
+        PriorityQueue<Candidate> lastFirst = new PriorityQueue<>((one, other) -> compare(other, one));
         while (walked.next()) {
-            lastFirst.add(candidate(walked));
-            if (request.limit() > 0 && lastFirst.size() > request.limit()) {
+            Candidate next = candidate(walked);
+            if (request.limit() > 0 && lastFirst.size() == request.limit()) {
                 more = true;
+                if (compare(next, lastFirst.element()) > 0) {
+                    forget(next);
+                    continue;
+                }
                 forget(lastFirst.remove());
             }
+            lastFirst.add(next);
         }
         Candidate[] found = lastFirst.toArray(Candidate[]::new);
-        Arrays.sort(found, order);
+        Arrays.sort(found, this::compare);
         ProtoWriter packed = new ProtoWriter();
         for (Candidate pair : found) {
             forget(pair);
@@ -178,17 +181,18 @@ public final class Sort {
     }
 
     /** The requested order, with ties broken by key. */
-    private Comparator<Candidate> order() {
-        Comparator<Candidate> order = switch (request.sortTarget()) {
+    private int compare(Candidate one, Candidate other) {
+        int order = switch (request.sortTarget()) {
             case TARGET_VERSION ->
-                Comparator.comparingLong(pair -> pair.revision().version());
+                Long.compare(one.revision().version(), other.revision().version());
             case TARGET_CREATE ->
-                Comparator.comparingLong(pair -> pair.revision().create());
-            case TARGET_MOD -> Comparator.comparingLong(pair -> pair.revision().main());
-            case TARGET_VALUE -> this::compareValues;
-            default -> Comparator.comparing(Candidate::key);
+                Long.compare(one.revision().create(), other.revision().create());
+            case TARGET_MOD ->
+                Long.compare(one.revision().main(), other.revision().main());
+            case TARGET_VALUE -> compareValues(one, other);
+            default -> one.key().compareTo(other.key());
         };
-        if (request.sortOrder() == RequestCheck.ORDER_DESCEND) order = order.reversed();
-        return order.thenComparing(Candidate::key);
+        if (order == 0) return one.key().compareTo(other.key());
+        return request.sortOrder() == RequestCheck.ORDER_DESCEND ? -order : order;
     }
 }
