@@ -95,7 +95,7 @@ final class CallOutput {
         if (source == null) return;
         int high = RpcConfig.QUEUE_BYTES_HIGH;
         while (bodyLeft > 0 && queued.queuedBytes() < high && !connection.givenUp()) {
-            int bytesMax = (int) Math.min(bodyLeft, DirectMemory.PIECE_BYTES);
+            int bytesMax = (int) Math.min(bodyLeft, RpcConfig.QUEUE_BYTES_LOW);
             Bytes piece;
             try {
                 piece = source.next(bytesMax);

@@ -10,8 +10,10 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class DirectMemory {
 
-    /** Bytes handed to a socket at a time: enough to keep it busy until the next piece. */
-    static final int PIECE_BYTES = 64 * 1024;
+    /** Each piece costs a system call and wakes the client, which for a long response is most of its time. */
+    private static final int PIECE_BYTES_MAX = 256 << 10;
+
+    private static final int PIECE_BYTES_MIN = 4 << 10;
 
     private final long socketBytesMax;
     private final AtomicLong socketBytes = new AtomicLong();
@@ -25,9 +27,9 @@ final class DirectMemory {
         return new DirectMemory(Math.min(PlatformDependent.maxDirectMemory() / 4, HeapShares.PROCESS.socketBytes()));
     }
 
-    /** The bytes that may be handed to a socket now. Once slow clients have used up the share, that is a page. */
+    /** The bytes that may be handed to a socket now: a part of what slow clients have left of the share. */
     int pieceBytes() {
-        return socketBytes.get() < socketBytesMax ? PIECE_BYTES : PIECE_BYTES / 16;
+        return Math.clamp((socketBytesMax - socketBytes.get()) / 16, PIECE_BYTES_MIN, PIECE_BYTES_MAX);
     }
 
     /** Accounts for additional bytes pending in sockets because their clients have not read them yet. */

@@ -28,7 +28,7 @@ class WriteGateTest {
     private static final int PIECE = 64 * 1024;
     private static final long PLENTY = 1L << 40;
 
-    private final ServerMemory memory = new ServerMemory(new DirectMemory(PLENTY), 10_000_000);
+    private final ServerMemory memory = new ServerMemory(new DirectMemory(16 * PIECE), 10_000_000);
     private final Buffers.Ticker ticker = memory.clients.new Ticker();
     private final List<ServerMemory.Eviction> evictions = new ArrayList<>();
 
@@ -108,6 +108,13 @@ class WriteGateTest {
         assertThat(channel.taken.toByteArray()).isEqualTo(answer);
         assertThat(last.isSuccess()).isTrue();
         assertThat(channel.isWritable()).isTrue();
+    }
+
+    @Test
+    void aSocketHasFourPiecesAtMostHoweverLargeTheShare() {
+        SlowChannel channel = new SlowChannel(new ServerMemory(new DirectMemory(PLENTY), PLENTY));
+        channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[2_000_000]));
+        assertThat(channel.withSocket()).isEqualTo(4 * PIECE);
     }
 
     @Test
