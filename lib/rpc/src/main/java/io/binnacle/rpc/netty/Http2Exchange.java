@@ -3,7 +3,6 @@ package io.binnacle.rpc.netty;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.rpc.HttpBody;
-import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
 import io.binnacle.rpc.flow.ResponseBuffer;
@@ -66,19 +65,6 @@ final class Http2Exchange extends ServedExchange implements ServedStream {
             }
         });
         return fields.build();
-    }
-
-    void begin(HttpHandler handler) {
-        guarded(() -> handler.handle(this));
-    }
-
-    /** Runs handler code, failing this request if it throws. */
-    private void guarded(Runnable work) {
-        try {
-            work.run();
-        } catch (RuntimeException | Error thrown) {
-            broken(thrown);
-        }
     }
 
     @Override
@@ -164,12 +150,6 @@ final class Http2Exchange extends ServedExchange implements ServedStream {
         if (ended || left) return;
         left = true;
         tellGone();
-    }
-
-    private void tellGone() {
-        Runnable callback = gone;
-        gone = null;
-        if (callback != null) guarded(callback);
     }
 
     @Override
@@ -274,11 +254,6 @@ final class Http2Exchange extends ServedExchange implements ServedStream {
         });
         connection.writeData(stream, wrapped(bytes), last, written);
         connection.touch();
-    }
-
-    private void resume() {
-        Runnable callback = resumed;
-        if (callback != null && !ended && writable()) callback.run();
     }
 
     @Override

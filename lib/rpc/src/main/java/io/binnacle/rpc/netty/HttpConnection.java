@@ -368,7 +368,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
         NettyExchange present = exchange;
-        if (present != null && ctx.channel().isWritable()) present.loop().execute(present::resumed);
+        if (present != null && ctx.channel().isWritable()) present.loop().execute(present::resume);
         ctx.fireChannelWritabilityChanged();
     }
 

@@ -3,7 +3,6 @@ package io.binnacle.rpc.netty;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.rpc.HttpBody;
-import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -57,14 +56,6 @@ final class NettyExchange extends ServedExchange {
         this.continueAwaited = HttpUtil.is100ContinueExpected(request);
     }
 
-    void begin(HttpHandler handler) {
-        try {
-            handler.handle(this);
-        } catch (RuntimeException | Error thrown) { // the loop's other requests continue
-            broken(thrown);
-        }
-    }
-
     @Override
     public void broken(Throwable thrown) {
         report(thrown);
@@ -90,16 +81,6 @@ final class NettyExchange extends ServedExchange {
             respond(status, PLAIN_TEXT, Bytes.utf8(text));
         }
         tellGone();
-    }
-
-    private void tellGone() {
-        Runnable callback = gone;
-        gone = null;
-        try {
-            if (callback != null) callback.run();
-        } catch (RuntimeException | Error thrown) { // the exchange has ended anyway
-            report(thrown);
-        }
     }
 
     // The request body.
@@ -150,22 +131,12 @@ final class NettyExchange extends ServedExchange {
 
     void chunk(ByteBuf bytes) {
         HttpBody receiver = body;
-        if (receiver == null || ended || left) return;
-        try {
-            receiver.chunk(bytes.retain().nioBuffer(), bytes::release);
-        } catch (RuntimeException | Error thrown) {
-            broken(thrown);
-        }
+        if (receiver != null && !ended())
+            guarded(() -> receiver.chunk(bytes.retain().nioBuffer(), bytes::release));
     }
 
     void bodyEnd() {
-        HttpBody receiver = body;
-        if (receiver == null || ended || left) return;
-        try {
-            receiver.end();
-        } catch (RuntimeException | Error thrown) {
-            broken(thrown);
-        }
+        if (body != null && !ended()) guarded(body::end);
     }
 
     /**
@@ -289,12 +260,6 @@ final class NettyExchange extends ServedExchange {
     @Override
     public boolean writable() {
         return !left && connection.context().channel().isWritable();
-    }
-
-    /** Called when the socket has drained the queued data. */
-    void resumed() {
-        Runnable callback = resumed;
-        if (callback != null && !ended && !left && writable()) callback.run();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.binnacle.rpc.netty;
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.HttpBody;
 import io.binnacle.rpc.HttpExchange;
+import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RequestFailure;
@@ -40,11 +41,8 @@ abstract sealed class ServedExchange implements HttpExchange, CallLoop.Owner per
     @Nullable
     HttpBody body;
 
-    @Nullable
-    Runnable resumed;
-
-    @Nullable
-    Runnable gone;
+    private @Nullable Runnable resumed;
+    private @Nullable Runnable gone;
 
     ServedExchange(
             String method,
@@ -67,6 +65,35 @@ abstract sealed class ServedExchange implements HttpExchange, CallLoop.Owner per
     /** Reports an exception thrown for this request to the owner of the loops. */
     final void report(Throwable thrown) {
         loop.whole().failed(new RequestFailure(path(), thrown));
+    }
+
+    /** Runs handler code. If it throws, this request fails, and the loop's others continue. */
+    final void guarded(Runnable work) {
+        try {
+            work.run();
+        } catch (RuntimeException | Error thrown) {
+            broken(thrown);
+        }
+    }
+
+    final void begin(HttpHandler handler) {
+        guarded(() -> handler.handle(this));
+    }
+
+    /** Tells the handler, once, that its client is gone. */
+    final void tellGone() {
+        Runnable callback = gone;
+        gone = null;
+        try {
+            if (callback != null) callback.run();
+        } catch (RuntimeException | Error thrown) { // the exchange has ended anyway
+            report(thrown);
+        }
+    }
+
+    /** Call when the queued data has drained. */
+    final void resume() {
+        if (resumed != null && !ended && writable()) resumed.run();
     }
 
     /** The value of the Date field. */
