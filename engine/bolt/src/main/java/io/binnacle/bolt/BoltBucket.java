@@ -33,17 +33,6 @@ public final class BoltBucket {
         return index < 0 || page.isBucket(index) ? null : page.value(index);
     }
 
-    /**
-     * The value of a key, without copying; null if it is absent or a nested bucket. Valid while the snapshot is pinned.
-     */
-    public @Nullable ByteBuffer getInPlace(Bytes key) {
-        Page page = leafFor(key);
-        int index = page.search(key);
-        return index < 0 || page.isBucket(index)
-                ? null
-                : page.memory.slice(page.valueAt(index), page.valueLength(index));
-    }
-
     /** Whether the pages that a lookup of the key reads are in memory. Does not wait for the disk. */
     public boolean isCached(Bytes key) {
         long id = root;

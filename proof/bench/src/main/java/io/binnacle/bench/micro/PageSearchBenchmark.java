@@ -9,7 +9,6 @@ import io.binnacle.bolt.BoltSnapshot;
 import io.binnacle.bolt.BoltWriter;
 import io.binnacle.io.SystemDisk;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
@@ -62,12 +61,6 @@ public class PageSearchBenchmark {
         writer.commit();
         snapshot = file.snapshot();
         bucket = Check.present(snapshot.bucket(BUCKET));
-    }
-
-    /** Looks up a value without copying it. */
-    @Benchmark
-    public @Nullable ByteBuffer find() {
-        return bucket.getInPlace(names[random.nextInt(KEYS)]);
     }
 
     /** Looks up a value and copies it out. */
