@@ -81,11 +81,13 @@ public final class KvExecutor {
     }
 
     /**
-     * Estimates in logarithmic time how many keys {@link #range} will visit, to help decide where to run it. Currently
+     * Estimates in logarithmic time how many keys {@link #read} will visit, to help decide where to run it. Currently
      * deleted keys are not counted, although a historical read visits them.
      */
-    public static long keysToVisit(MvccView view, Range request) {
-        return keysToVisit(view.index(), view.revision(), request);
+    public static long keysToVisit(MvccView view, Op request) {
+        return request instanceof Range range
+                ? keysToVisit(view.index(), view.revision(), range)
+                : keysToVisit(view, (Txn) request);
     }
 
     static long keysToVisit(IndexView index, long latestRevision, Range request) {
@@ -95,8 +97,8 @@ public final class KvExecutor {
         return !past && RequestCheck.stopsAtLimit(request) ? Math.min(request.limit(), live) : live;
     }
 
-    /** The same estimate for a read-only transaction: the keys its comparisons visit plus the more expensive branch. */
-    public static long keysToVisit(MvccView view, Txn request) {
+    /** The keys that the comparisons visit, plus the more expensive branch. */
+    private static long keysToVisit(MvccView view, Txn request) {
         long guards = 0;
         for (Compare compare : request.compares()) {
             guards += compare.rangeEnd().isEmpty()
@@ -131,19 +133,24 @@ public final class KvExecutor {
         return bytes;
     }
 
-    /** Like {@link #range(MvccView, Range, BooleanSupplier)}, but cannot be cancelled. */
-    public static Outcome range(MvccView view, Range request) {
-        return range(view, request, () -> true);
+    /** Like {@link #read(MvccView, Op, BooleanSupplier)}, but cannot be cancelled. */
+    public static Outcome read(MvccView view, Op request) {
+        return read(view, request, () -> true);
     }
 
     /**
-     * Reads a range. A large response acquires its own reference to the view and releases it when closed.
+     * Executes a range, or a transaction that is {@linkplain RequestCheck#readOnly read-only}. A large response
+     * acquires its own reference to the view and releases it when closed.
      *
      * @param wanted polled every few thousand keys to see if the caller is still waiting; if not, the outcome is
      *     unspecified but must still be closed
      */
-    public static Outcome range(MvccView view, Range request, BooleanSupplier wanted) {
+    public static Outcome read(MvccView view, Op request, BooleanSupplier wanted) {
         ViewReads state = new ViewReads(view, wanted);
+        return request instanceof Range range ? range(state, range) : readTxn(state, (Txn) request);
+    }
+
+    private static Outcome range(ViewReads state, Range request) {
         KvRefusal refusal = RangeRead.refusal(state, request);
         if (refusal != null) return new Outcome.Refused(refusal);
         boolean plainGet = request.rangeEnd().isEmpty()
@@ -152,9 +159,9 @@ public final class KvExecutor {
                 && request.limit() >= 0
                 && !RequestCheck.filtered(request);
         ResponseBody single = plainGet ? get(state, request) : null;
-        if (single != null) return Outcome.Done.read(view.revision(), single);
+        if (single != null) return Outcome.Done.read(state.revision(), single);
         List<RangeBody.Part> parts = List.of(new RangeBody.Part(Bytes.EMPTY, RangeRead.of(state, request)));
-        Outcome.Done done = answer(state, view.revision(), parts, Bytes.EMPTY);
+        Outcome.Done done = answer(state, state.revision(), parts, Bytes.EMPTY);
         if (plainGet && done.body() instanceof RangeBody large) large.loadFirst();
         return done;
     }
@@ -196,17 +203,7 @@ public final class KvExecutor {
         return new ResponseBody.Whole(out.take());
     }
 
-    /** Executes a transaction that is read-only according to {@link RequestCheck#readOnly}. Cannot be cancelled. */
-    public static Outcome readTxn(MvccView view, Txn request) {
-        return readTxn(view, request, () -> true);
-    }
-
-    /**
-     * Executes a read-only transaction. The response and {@code wanted} behave as in {@link #range(MvccView, Range,
-     * BooleanSupplier)}.
-     */
-    public static Outcome readTxn(MvccView view, Txn request, BooleanSupplier wanted) {
-        ViewReads state = new ViewReads(view, wanted);
+    private static Outcome readTxn(ViewReads state, Txn request) {
         TxnPlan plan = TxnPlan.of(request, new CompareCheck(state));
         for (Op op : plan.ops()) {
             KvRefusal refusal = op instanceof Range range ? RangeRead.refusalInTxn(state, range) : null;

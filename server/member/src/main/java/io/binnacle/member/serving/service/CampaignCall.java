@@ -11,50 +11,36 @@ import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.api.v3electionpb.CampaignRequest;
 import io.binnacle.api.v3electionpb.CampaignResponse;
 import io.binnacle.api.v3electionpb.LeaderKey;
-import io.binnacle.api.wire.StrictWalk;
-import io.binnacle.base.Bytes;
 import io.binnacle.member.serving.admission.RefusalStatus;
 import io.binnacle.rpc.Call;
-import io.binnacle.rpc.CallReceiver;
-import io.binnacle.rpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One Campaign call: creates a key with the candidate's value, then waits until it is the oldest. A caller that cancels
  * while waiting resigns.
  */
-final class CampaignCall implements CallReceiver {
+final class CampaignCall {
 
-    private static final StrictWalk WALK = StrictWalk.of(CampaignRequest.class);
-
-    private final Services services;
     private final InnerCalls calls;
     private final Call call;
-    private @Nullable Candidacy candidacy;
+    private final Candidacy queue;
     /** The caller's key while it is waiting; null before and after. */
     private @Nullable LeaderKey waiting;
 
-    CampaignCall(Services services, InnerCalls calls, Call call) {
-        this.services = services;
+    private CampaignCall(InnerCalls calls, Call call, ByteString name) {
         this.calls = calls;
         this.call = call;
+        this.queue = new Candidacy(calls, call, name, text -> call.finish(RefusalStatus.unknown(text)));
     }
 
-    @Override
-    public void message(Bytes message) {
-        Services.Unary begin =
-                Services.parsing(CampaignRequest.getDefaultInstance(), (same, request) -> begin(request));
-        services.unary(call, WALK, begin).message(message);
+    /** Responds past the wrapper, as {@link LockCall#begin} does. */
+    static void begin(InnerCalls calls, UnaryCall call, CampaignRequest request) {
+        CampaignCall campaign = new CampaignCall(calls, call.delegate(), request.getName());
+        call.onEnd(campaign::resign);
+        campaign.queue.withLease(request.getLease(), lease -> campaign.enter(request, lease));
     }
 
-    private void begin(CampaignRequest request) {
-        Candidacy entered =
-                new Candidacy(calls, call, request.getName(), text -> call.finish(RefusalStatus.unknown(text)));
-        candidacy = entered;
-        entered.withLease(request.getLease(), lease -> enter(entered, request, lease));
-    }
-
-    private void enter(Candidacy queue, CampaignRequest request, long lease) {
+    private void enter(CampaignRequest request, long lease) {
         ByteString key = queue.key(lease);
         PutRequest put = PutRequest.newBuilder()
                 .setKey(key)
@@ -67,35 +53,35 @@ final class CampaignCall implements CallReceiver {
                 .addFailure(RequestOp.newBuilder()
                         .setRequestRange(RangeRequest.newBuilder().setKey(key)))
                 .build();
-        queue.txn(txn, entered -> entered(queue, request, lease, entered));
+        queue.txn(txn, entered -> entered(request, lease, entered));
     }
 
-    private void entered(Candidacy queue, CampaignRequest request, long lease, TxnResponse entered) {
+    private void entered(CampaignRequest request, long lease, TxnResponse entered) {
         LeaderKey.Builder own = LeaderKey.newBuilder()
                 .setName(request.getName())
                 .setKey(queue.key(lease))
                 .setRev(entered.getHeader().getRevision())
                 .setLease(lease);
         if (entered.getSucceeded()) {
-            await(queue, own.build(), entered.getHeader());
+            await(own.build(), entered.getHeader());
             return;
         }
         KeyValue there = entered.getResponses(0).getResponseRange().getKvs(0);
         LeaderKey leader = own.setRev(there.getCreateRevision()).build();
         if (there.getValue().equals(request.getValue())) {
-            await(queue, leader, entered.getHeader());
+            await(leader, entered.getHeader());
             return;
         }
         queue.txn(ElectionService.proclamation(leader, lease, request.getValue()), done -> {
             if (done.getSucceeded()) {
-                await(queue, leader, entered.getHeader());
+                await(leader, entered.getHeader());
             } else {
                 call.finish(RefusalStatus.ELECTION_NOT_LEADER);
             }
         });
     }
 
-    private void await(Candidacy queue, LeaderKey own, ResponseHeader header) {
+    private void await(LeaderKey own, ResponseHeader header) {
         waiting = own;
         queue.awaitTurn(
                 own.getKey(),
@@ -111,9 +97,8 @@ final class CampaignCall implements CallReceiver {
                 });
     }
 
-    @Override
-    public void cancelled(Status why) {
-        if (candidacy != null) candidacy.leaveWatch();
+    private void resign() {
+        queue.leaveWatch();
         if (waiting == null) return;
         calls.cleanUp(call, "etcdserverpb.KV/Txn", ElectionService.resignation(waiting));
         waiting = null;

@@ -5,6 +5,7 @@ import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.api.v3electionpb.CampaignRequest;
 import io.binnacle.api.v3electionpb.LeaderKey;
 import io.binnacle.api.v3electionpb.LeaderRequest;
 import io.binnacle.api.v3electionpb.LeaderResponse;
@@ -34,7 +35,7 @@ public final class ElectionService {
 
     public List<RpcMethod> methods() {
         return List.of(
-                new RpcMethod(NAME, "Campaign", CallKind.UNARY, call -> new CampaignCall(services, calls, call)),
+                services.method(NAME, "Campaign", CampaignRequest.getDefaultInstance(), this::campaign),
                 services.method(NAME, "Proclaim", ProclaimRequest.getDefaultInstance(), this::proclaim),
                 services.method(NAME, "Leader", LeaderRequest.getDefaultInstance(), this::leader),
                 new RpcMethod(NAME, "Observe", CallKind.SERVER_STREAM, call -> new ObserveCall(services, calls, call)),
@@ -43,6 +44,10 @@ public final class ElectionService {
 
     private Candidacy candidacy(Call call, ByteString name) {
         return new Candidacy(calls, call, name, text -> call.finish(RefusalStatus.unknown(text)));
+    }
+
+    private void campaign(UnaryCall call, CampaignRequest request) {
+        CampaignCall.begin(calls, call, request);
     }
 
     private void proclaim(Call call, ProclaimRequest request) {

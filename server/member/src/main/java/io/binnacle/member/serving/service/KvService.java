@@ -18,6 +18,7 @@ import io.binnacle.base.HeapShares;
 import io.binnacle.io.Offload;
 import io.binnacle.member.replication.applyloop.Published;
 import io.binnacle.member.serving.admission.WriteAdmission;
+import io.binnacle.member.state.commands.AuthView;
 import io.binnacle.member.state.commands.Identity;
 import io.binnacle.member.state.commands.KvRefusals;
 import io.binnacle.member.state.commands.Permissions;
@@ -99,28 +100,28 @@ public final class KvService {
         if (refused(call, RequestCheck.range(request))) return;
         call.reads(UnaryCall.Reading.RANGE);
         call.trace().begins("RANGE", message);
-        if (request.serializable()) {
+        read(call, request, request.serializable());
+    }
+
+    /** Takes a range, or a transaction that writes nothing. */
+    private void read(UnaryCall call, Op request, boolean serializable) {
+        if (serializable) {
             readInTurn(call, request);
         } else {
             services.afterBarrier(call, () -> readInTurn(call, request));
         }
     }
 
-    private void readInTurn(UnaryCall call, Range request) {
+    private void readInTurn(UnaryCall call, Op request) {
         long keys = KvExecutor.keysToVisit(services.member().published().kv(), request);
-        inTurn(call, request, keys, () -> readRange(call, request, false));
-    }
-
-    private void inTurn(Call call, Op read, long keys, Runnable answer) {
-        call.loop()
-                .inSlice(
-                        () -> { // only then is it known what the earlier reads have queued
-                            if (isPrompt(call, read, keys)) {
-                                answer.run();
-                            } else {
-                                call.loop().giveWay(answer);
-                            }
-                        });
+        Runnable inTurn = () -> { // only then is it known what the earlier reads have queued
+            if (isPrompt(call, request, keys)) {
+                readNow(call, request, false);
+            } else {
+                call.loop().giveWay(() -> readNow(call, request, false));
+            }
+        };
+        call.loop().inSlice(inTurn);
     }
 
     /** A burst of gets of large values is as long as a list. A small one passes it, as a proxy's clients need. */
@@ -132,14 +133,14 @@ public final class KvService {
     }
 
     /** {@code loaded} says that the read has already waited for the disk once. */
-    private void readRange(UnaryCall call, Range request, boolean loaded) {
+    private void readNow(UnaryCall call, Op request, boolean loaded) {
         if (call.ended() || !services.isSound(call)) return;
         Identity who = services.identify(call);
         if (who == null) return;
         Published now = services.member().database().hold();
         try {
-            if (Services.refused(call, now.auth().mayRead(who, request.key(), request.rangeEnd()))) return;
-            if (!loaded && longReads.loadsFirst(call, now.kv(), request, () -> readRange(call, request, true))) return;
+            if (Services.refused(call, denial(now.auth(), who, request))) return;
+            if (!loaded && longReads.loadsFirst(call, now.kv(), request, () -> readNow(call, request, true))) return;
             long began = call.loop().nanoTime();
             long keys = KvExecutor.keysToVisit(now.kv(), request);
             longReads.answer(
@@ -147,8 +148,8 @@ public final class KvService {
                     now.kv(),
                     request,
                     keys,
-                    wanted -> KvExecutor.range(now.kv(), request, wanted),
-                    outcome -> replyRange(call, request, keys, outcome, began));
+                    wanted -> KvExecutor.read(now.kv(), request, wanted),
+                    outcome -> reply(call, request, keys, outcome, began));
         } catch (RuntimeException failed) {
             new DamageReply(services, call).sendFor(failed);
         } finally {
@@ -156,14 +157,21 @@ public final class KvService {
         }
     }
 
-    private void replyRange(UnaryCall call, Range request, long keys, Outcome outcome, long began) {
+    private @Nullable Refusal denial(AuthView auth, Identity who, Op request) {
+        if (request instanceof Range range) return auth.mayRead(who, range.key(), range.rangeEnd());
+        Refusal denied = new Permissions(auth, services.member().published().leases()).txn(who, (Txn) request);
+        return denied == null && auth.isOutdated(who) ? Refusal.AUTH_OLD_REVISION : denied; // even if it touches no key
+    }
+
+    private void reply(UnaryCall call, Op request, long keys, Outcome outcome, long began) {
         long nanos = call.loop().nanoTime() - began;
         boolean done = outcome instanceof Outcome.Done;
         Runnable sent = () -> {
+            if (!(request instanceof Range range)) return;
             services.counted(done, nanos);
-            services.traffic().read(call, request, keys, call.responseBytes());
+            services.traffic().read(call, range, keys, call.responseBytes());
         };
-        new ReadReply(services, call, () -> readRange(call, request, false), sent).send(outcome);
+        new ReadReply(services, call, () -> readNow(call, request, false), sent).send(outcome);
     }
 
     private CallReceiver rangeStream(Call call) {
@@ -199,16 +207,7 @@ public final class KvService {
                 .counts()
                 .store
                 .ended(request.compares().size() + request.success().size(), 0, 0, 0);
-        if (RequestCheck.serializable(request)) {
-            readInTurn(call, request);
-        } else {
-            services.afterBarrier(call, () -> readInTurn(call, request));
-        }
-    }
-
-    private void readInTurn(UnaryCall call, Txn request) {
-        long keys = KvExecutor.keysToVisit(services.member().published().kv(), request);
-        inTurn(call, request, keys, () -> readTxn(call, request, false));
+        read(call, request, RequestCheck.serializable(request));
     }
 
     private void writeTxn(UnaryCall call, Txn request, long cost) {
@@ -217,34 +216,6 @@ public final class KvService {
             logGuarded(call, request);
         } else {
             log(call, Kind.TXN, request);
-        }
-    }
-
-    private void readTxn(UnaryCall call, Txn request, boolean loaded) {
-        if (call.ended() || !services.isSound(call)) return;
-        Identity who = services.identify(call);
-        if (who == null) return;
-        Published now = services.member().database().hold();
-        try {
-            Refusal denied =
-                    new Permissions(now.auth(), services.member().published().leases()).txn(who, request);
-            // even if it touches no key
-            if (denied == null && now.auth().isOutdated(who)) denied = Refusal.AUTH_OLD_REVISION;
-            if (Services.refused(call, denied)) return;
-            if (!loaded && longReads.loadsFirst(call, now.kv(), request, () -> readTxn(call, request, true))) return;
-            ReadReply reply = new ReadReply(services, call, () -> readTxn(call, request, false), () -> {});
-            long keys = KvExecutor.keysToVisit(now.kv(), request);
-            longReads.answer(
-                    call,
-                    now.kv(),
-                    request,
-                    keys,
-                    wanted -> KvExecutor.readTxn(now.kv(), request, wanted),
-                    reply::send);
-        } catch (RuntimeException failed) {
-            new DamageReply(services, call).sendFor(failed);
-        } finally {
-            now.kv().release();
         }
     }
 

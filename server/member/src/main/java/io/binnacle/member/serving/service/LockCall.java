@@ -11,48 +11,36 @@ import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.v3lockpb.LockRequest;
 import io.binnacle.api.v3lockpb.LockResponse;
-import io.binnacle.api.wire.StrictWalk;
-import io.binnacle.base.Bytes;
 import io.binnacle.member.serving.admission.RefusalStatus;
 import io.binnacle.rpc.Call;
-import io.binnacle.rpc.CallReceiver;
-import io.binnacle.rpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One Lock call: adds a key to the queue, then waits until it is the oldest. The key is removed if the caller cancels
  * while waiting or the wait fails.
  */
-final class LockCall implements CallReceiver {
+final class LockCall {
 
-    private static final StrictWalk WALK = StrictWalk.of(LockRequest.class);
-
-    private final Services services;
     private final InnerCalls calls;
     private final Call call;
-    private @Nullable Candidacy candidacy;
+    private final Candidacy queue;
     /** The caller's key while it is waiting; null before and after. */
     private @Nullable ByteString waiting;
 
-    LockCall(Services services, InnerCalls calls, Call call) {
-        this.services = services;
+    private LockCall(InnerCalls calls, Call call, ByteString name) {
         this.calls = calls;
         this.call = call;
+        this.queue = new Candidacy(calls, call, name, this::fail);
     }
 
-    @Override
-    public void message(Bytes message) {
-        Services.Unary begin = Services.parsing(LockRequest.getDefaultInstance(), (same, request) -> begin(request));
-        services.unary(call, WALK, begin).message(message);
+    /** Responds past the wrapper, which would log each long wait as slow. So that tells only of a cancellation. */
+    static void begin(InnerCalls calls, UnaryCall call, LockRequest request) {
+        LockCall lock = new LockCall(calls, call.delegate(), request.getName());
+        call.onEnd(lock::leave);
+        lock.queue.withLease(request.getLease(), lock::enter);
     }
 
-    private void begin(LockRequest request) {
-        Candidacy entered = new Candidacy(calls, call, request.getName(), this::fail);
-        candidacy = entered;
-        entered.withLease(request.getLease(), lease -> enter(entered, lease));
-    }
-
-    private void enter(Candidacy queue, long lease) {
+    private void enter(long lease) {
         ByteString key = queue.key(lease);
         RequestOp put = RequestOp.newBuilder()
                 .setRequestPut(PutRequest.newBuilder().setKey(key).setLease(lease))
@@ -68,10 +56,10 @@ final class LockCall implements CallReceiver {
                 .addFailure(get)
                 .addFailure(owner)
                 .build();
-        queue.txn(request, entered -> entered(queue, key, entered));
+        queue.txn(request, entered -> entered(key, entered));
     }
 
-    private void entered(Candidacy queue, ByteString key, TxnResponse entered) {
+    private void entered(ByteString key, TxnResponse entered) {
         long mine = entered.getSucceeded()
                 ? entered.getHeader().getRevision()
                 : entered.getResponses(0).getResponseRange().getKvs(0).getCreateRevision();
@@ -103,13 +91,8 @@ final class LockCall implements CallReceiver {
         call.finish(RefusalStatus.unknown(text));
     }
 
-    @Override
-    public void cancelled(Status why) {
-        if (candidacy != null) candidacy.leaveWatch();
-        leave();
-    }
-
     private void leave() {
+        queue.leaveWatch();
         if (waiting == null) return;
         DeleteRangeRequest delete =
                 DeleteRangeRequest.newBuilder().setKey(waiting).build();

@@ -2,12 +2,12 @@ package io.binnacle.member.serving.service;
 
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
+import io.binnacle.api.v3lockpb.LockRequest;
 import io.binnacle.api.v3lockpb.UnlockRequest;
 import io.binnacle.api.v3lockpb.UnlockResponse;
 import io.binnacle.base.Bytes;
 import io.binnacle.member.serving.admission.RefusalStatus;
 import io.binnacle.rpc.Call;
-import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
 import java.util.List;
@@ -29,8 +29,12 @@ public final class LockService {
 
     public List<RpcMethod> methods() {
         return List.of(
-                new RpcMethod(NAME, "Lock", CallKind.UNARY, call -> new LockCall(services, calls, call)),
+                services.method(NAME, "Lock", LockRequest.getDefaultInstance(), this::lock),
                 services.method(NAME, "Unlock", UnlockRequest.getDefaultInstance(), this::unlock));
+    }
+
+    private void lock(UnaryCall call, LockRequest request) {
+        LockCall.begin(calls, call, request);
     }
 
     private void unlock(Call call, UnlockRequest request) {

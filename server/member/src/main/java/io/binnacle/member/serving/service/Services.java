@@ -160,7 +160,7 @@ public final class Services {
     }
 
     /** Parses each request for the handler, and rejects the call if that fails. */
-    static <T extends Message> Unary parsing(T prototype, BiConsumer<UnaryCall, T> handler) {
+    private static <T extends Message> Unary parsing(T prototype, BiConsumer<UnaryCall, T> handler) {
         @SuppressWarnings("unchecked") // a generated message's parser returns that message's type
         Parser<T> parser = (Parser<T>) prototype.getParserForType();
         return (call, message) -> {
@@ -386,11 +386,7 @@ public final class Services {
 
     /** Proposes a request; {@code then} gets its outcome, on any thread, and responds. */
     void propose(Call call, Kind kind, Bytes request, Identity who, Consumer<Outcome> then) {
-        if (anonymous.isAnonymous(who)) {
-            anonymous.admit(call, kind, request, () -> enter(call, kind, request, who, then));
-        } else {
-            enter(call, kind, request, who, then);
-        }
+        ifAuthenticated(call, kind, request, who, () -> enter(call, kind, request, who, then));
     }
 
     /**
