@@ -15,20 +15,16 @@ import java.util.List;
  * Computes the configuration that results from a change, without modifying the tracker's active one. New members are
  * first probed at the log's {@code lastIndex}, since the follower's response locates the match point faster than a
  * snapshot would.
+ *
+ * <p>An impossible change throws {@link IllegalArgumentException} with etcd's message.
  */
 public record Changer(Tracker tracker, long lastIndex) {
 
-    /** The result of a change. */
-    public sealed interface Outcome permits Changed, Refused {}
-
     /** The new configuration and the progress of its members. */
-    public record Changed(Configuration configuration, ProgressMap progress) implements Outcome {}
-
-    /** A rejected change, with etcd's error message. */
-    public record Refused(String reason) implements Outcome {}
+    public record Changed(Configuration configuration, ProgressMap progress) {}
 
     /** Applies a change using the transition it specifies. */
-    public Outcome change(ConfChangeV2 change) {
+    public Changed change(ConfChangeV2 change) {
         if (change.leavesJoint()) return leaveJoint();
         return change.entersJoint() ? enterJoint(change.autoLeave(), change.changes()) : simple(change.changes());
     }
@@ -37,21 +33,21 @@ public record Changer(Tracker tracker, long lastIndex) {
      * Enters a joint configuration: the current voters become the outgoing half, and the changes apply to the incoming
      * half.
      */
-    public Outcome enterJoint(boolean autoLeave, List<ConfChangeSingle> changes) {
+    public Changed enterJoint(boolean autoLeave, List<ConfChangeSingle> changes) {
         Draft draft = new Draft();
-        if (draft.isJoint()) return new Refused("config is already joint");
-        if (draft.incoming.isEmpty()) return new Refused("can't make a zero-voter config joint");
+        if (draft.isJoint()) throw new IllegalArgumentException("config is already joint");
+        if (draft.incoming.isEmpty()) throw new IllegalArgumentException("can't make a zero-voter config joint");
         draft.outgoing = draft.incoming;
         draft.apply(changes);
-        if (draft.incoming.isEmpty()) return new Refused("removed all voters");
+        if (draft.incoming.isEmpty()) throw new IllegalArgumentException("removed all voters");
         draft.autoLeave = autoLeave;
         return draft.finish();
     }
 
     /** Leaves a joint configuration: the outgoing half is dropped, and pending learners become learners. */
-    public Outcome leaveJoint() {
+    public Changed leaveJoint() {
         Draft draft = new Draft();
-        if (!draft.isJoint()) return new Refused("can't leave a non-joint config");
+        if (!draft.isJoint()) throw new IllegalArgumentException("can't leave a non-joint config");
         for (int at = 0; at < draft.learnersNext.size(); at++) {
             long id = draft.learnersNext.at(at);
             draft.learners = draft.learners.plus(id);
@@ -68,14 +64,14 @@ public record Changer(Tracker tracker, long lastIndex) {
     }
 
     /** Applies changes that affect at most one voter, so that the old and new majorities overlap, thesis §4.1. */
-    public Outcome simple(List<ConfChangeSingle> changes) {
+    public Changed simple(List<ConfChangeSingle> changes) {
         Draft draft = new Draft();
-        if (draft.isJoint()) return new Refused("can't apply simple config change in joint config");
+        if (draft.isJoint()) throw new IllegalArgumentException("can't apply simple config change in joint config");
         IdSet before = draft.incoming;
         draft.apply(changes);
-        if (draft.incoming.isEmpty()) return new Refused("removed all voters");
+        if (draft.incoming.isEmpty()) throw new IllegalArgumentException("removed all voters");
         if (before.differences(draft.incoming) > 1) {
-            return new Refused("more than one voter changed without entering joint config");
+            throw new IllegalArgumentException("more than one voter changed without entering joint config");
         }
         return draft.finish();
     }
@@ -100,18 +96,10 @@ public record Changer(Tracker tracker, long lastIndex) {
         tracker.switchTo(Configuration.EMPTY, ProgressMap.EMPTY);
         Changed reached = new Changed(Configuration.EMPTY, ProgressMap.EMPTY);
         for (ConfChangeSingle single : out.isEmpty() ? in : out) {
-            reached = must(changer.simple(List.of(single)), stored);
+            reached = changer.simple(List.of(single));
             tracker.switchTo(reached.configuration(), reached.progress());
         }
-        if (!out.isEmpty()) reached = must(changer.enterJoint(stored.autoLeave(), in), stored);
-        return reached;
-    }
-
-    private static Changed must(Outcome outcome, ConfState stored) {
-        return switch (outcome) {
-            case Changed changed -> changed;
-            case Refused(String reason) -> throw new IllegalArgumentException(reason + ", restoring " + stored);
-        };
+        return out.isEmpty() ? reached : changer.enterJoint(stored.autoLeave(), in);
     }
 
     /** A configuration under construction. */

@@ -29,12 +29,8 @@ record Memberships(Core core, Replication replication, Reads reads) {
      */
     void apply(ConfChangeV2 change) {
         if (core.log.snapshotStage() != SnapshotStage.INSTALLED) return;
-        Changer changer = new Changer(core.tracker, core.log.lastIndex());
-        switch (changer.change(change)) {
-            case Changer.Changed(Configuration configuration, ProgressMap progress) ->
-                switchTo(configuration, progress);
-            case Changer.Refused(String reason) -> throw new IllegalStateException(reason); // members would diverge
-        }
+        Changer.Changed changed = new Changer(core.tracker, core.log.lastIndex()).change(change);
+        switchTo(changed.configuration(), changed.progress());
     }
 
     private void switchTo(Configuration configuration, ProgressMap progress) {

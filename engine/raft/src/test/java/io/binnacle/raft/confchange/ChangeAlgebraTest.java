@@ -49,12 +49,15 @@ final class ChangeAlgebraTest {
                 wanted.apply(changes);
                 String story = naive + " by " + changes + "; reproduce: -Dtest.seed=" + SEED;
 
-                Changer.Outcome entered = new Changer(tracker, 10).enterJoint(random.nextBoolean(), changes);
+                Changer changer = new Changer(tracker, 10);
+                boolean autoLeave = random.nextBoolean();
                 if (wanted.voters.isEmpty()) {
-                    assertThat(entered).as(story).isEqualTo(new Changer.Refused("removed all voters"));
+                    assertThat(refusal(() -> changer.enterJoint(autoLeave, changes)))
+                            .as(story)
+                            .isEqualTo("removed all voters");
                     continue;
                 }
-                Changer.Changed joint = (Changer.Changed) entered;
+                Changer.Changed joint = changer.enterJoint(autoLeave, changes);
                 assertThat(joint.configuration().outgoing().toList()).as(story).containsExactlyElementsOf(naive.voters);
                 assertThat(joint.configuration().incoming().toList())
                         .as(story)
@@ -62,7 +65,7 @@ final class ChangeAlgebraTest {
                 assertThat(restored(joint.configuration())).as(story).isEqualTo(joint.configuration());
                 tracker.switchTo(joint.configuration(), joint.progress());
 
-                Changer.Changed left = (Changer.Changed) new Changer(tracker, 10).leaveJoint();
+                Changer.Changed left = new Changer(tracker, 10).leaveJoint();
                 tracker.switchTo(left.configuration(), left.progress());
                 assertThat(left.configuration().incoming().toList()).as(story).containsExactlyElementsOf(wanted.voters);
                 assertThat(left.configuration().learners().toList())
@@ -91,7 +94,7 @@ final class ChangeAlgebraTest {
             added.removeAll(naive.voters);
             boolean allowed = !wanted.voters.isEmpty() && changed.size() + added.size() <= 1;
 
-            assertThat(new Changer(tracker, 10).simple(changes) instanceof Changer.Changed)
+            assertThat(refusal(() -> new Changer(tracker, 10).simple(changes)).isEmpty())
                     .as("%s by %s; reproduce: -Dtest.seed=%d", naive, changes, SEED)
                     .isEqualTo(allowed);
         }
@@ -113,6 +116,15 @@ final class ChangeAlgebraTest {
         }
     }
 
+    private static String refusal(Runnable change) {
+        try {
+            change.run();
+            return "";
+        } catch (IllegalArgumentException refused) {
+            return String.valueOf(refused.getMessage());
+        }
+    }
+
     private static Configuration restored(Configuration configuration) {
         ConfState stored = configuration.confState();
         return Changer.restore(new Tracker(4, Long.MAX_VALUE), 10, stored).configuration();
@@ -124,7 +136,7 @@ final class ChangeAlgebraTest {
             boolean learner = id > 1 && random.nextInt(3) == 0;
             ConfChangeSingle change =
                     new ConfChangeSingle(learner ? ConfChangeType.ADD_LEARNER_NODE : ConfChangeType.ADD_NODE, id);
-            Changer.Changed changed = (Changer.Changed) new Changer(tracker, 10).simple(List.of(change));
+            Changer.Changed changed = new Changer(tracker, 10).simple(List.of(change));
             tracker.switchTo(changed.configuration(), changed.progress());
             naive.apply(List.of(change));
         }

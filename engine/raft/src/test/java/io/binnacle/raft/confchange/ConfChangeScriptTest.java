@@ -22,19 +22,18 @@ final class ConfChangeScriptTest {
     private static String run(Script.Step step, Tracker tracker, long lastIndex) {
         List<ConfChangeSingle> changes = Changes.parse(step.input());
         Changer changer = new Changer(tracker, lastIndex);
-        Changer.Outcome outcome = switch (step.command()) {
-            case "simple" -> changer.simple(changes);
-            case "enter-joint" -> changer.enterJoint(step.flag("autoleave"), changes);
-            case "leave-joint" -> changer.leaveJoint();
-            default -> throw new IllegalArgumentException(step.command());
-        };
-        return switch (outcome) {
-            case Changer.Refused(String reason) -> reason;
-            case Changer.Changed changed -> {
-                tracker.switchTo(changed.configuration(), changed.progress());
-                yield changed.configuration() + "\n"
-                        + Describe.progress(changed.progress()).stripTrailing();
-            }
-        };
+        try {
+            Changer.Changed changed = switch (step.command()) {
+                case "simple" -> changer.simple(changes);
+                case "enter-joint" -> changer.enterJoint(step.flag("autoleave"), changes);
+                case "leave-joint" -> changer.leaveJoint();
+                default -> throw new IllegalStateException(step.command());
+            };
+            tracker.switchTo(changed.configuration(), changed.progress());
+            return changed.configuration() + "\n"
+                    + Describe.progress(changed.progress()).stripTrailing();
+        } catch (IllegalArgumentException refused) {
+            return String.valueOf(refused.getMessage());
+        }
     }
 }

@@ -52,10 +52,11 @@ record State(Entry entry, @Nullable MembershipChange change, ConfState members, 
         Tracker tracker = new Tracker(1, 1);
         Changer.Changed before = Changer.restore(tracker, 0, members);
         tracker.switchTo(before.configuration(), before.progress());
-        return switch (new Changer(tracker, 0).change(wanted.asV2())) {
-            case Changer.Changed after -> after.configuration().confState();
-            case Changer.Refused(String reason) -> throw new Violation("changes", "one is committed, but " + reason);
-        };
+        try {
+            return new Changer(tracker, 0).change(wanted.asV2()).configuration().confState();
+        } catch (IllegalArgumentException refused) {
+            throw new Violation("changes", "one is committed, but " + refused.getMessage());
+        }
     }
 
     boolean hasRemoved(long id) {
