@@ -18,7 +18,11 @@ import org.jspecify.annotations.Nullable;
  *    |  evicted: terms only |  entries |
  * </pre>
  */
-public final class MemoryStorage implements Storage {
+public final class MemoryStorage {
+    /** Returned by {@link #term} if the entry has been compacted. */
+    public static final long TERM_COMPACTED = -1;
+    /** Returned by {@link #term} if the index is past the last entry. */
+    public static final long TERM_UNAVAILABLE = -2;
 
     /** Loads entries that are not in memory. */
     @FunctionalInterface
@@ -75,27 +79,26 @@ public final class MemoryStorage implements Storage {
 
     // Reads by the core.
 
-    @Override
-    public InitialState initialState() {
-        return new InitialState(hardState, snapshot.meta().confState());
+    public HardState hardState() {
+        return hardState;
     }
 
-    @Override
+    /** The first entry that {@link #entries} can return; earlier ones are covered by the snapshot. */
     public long firstIndex() {
         return base + 1;
     }
 
-    @Override
+    /** The index of the last entry, or of the snapshot if no entries follow it. */
     public long lastIndex() {
         return memoryFirst + (end - start) - 1;
     }
 
-    @Override
+    /** The latest snapshot. A node starts from its configuration, and offers it to a follower far behind. */
     public Snapshot snapshot() {
         return snapshot;
     }
 
-    @Override
+    /** The term of an entry in [firstIndex - 1, lastIndex], or one of the two negative sentinels. */
     public long term(long index) {
         if (index < base) return TERM_COMPACTED;
         if (index == base) return baseTerm;
@@ -117,7 +120,7 @@ public final class MemoryStorage implements Storage {
         return evictedTerms.get(low).term();
     }
 
-    @Override
+    /** Reads [low, high), or the part of it that is in memory, up to {@code maxBytes} but at least one entry. */
     public LogRead entries(long low, long high, long maxBytes) {
         if (low <= base) return LogRead.Missing.COMPACTED;
         if (high > lastIndex() + 1) return LogRead.Missing.UNAVAILABLE;

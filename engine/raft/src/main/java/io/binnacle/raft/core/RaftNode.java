@@ -7,6 +7,7 @@ import io.binnacle.raft.Entry;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.EntryType;
 import io.binnacle.raft.HardState;
+import io.binnacle.raft.MemoryStorage;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
 import io.binnacle.raft.NodeId;
@@ -18,7 +19,6 @@ import io.binnacle.raft.Role;
 import io.binnacle.raft.SnapshotStage;
 import io.binnacle.raft.SoftState;
 import io.binnacle.raft.StepResult;
-import io.binnacle.raft.Storage;
 import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.confchange.MembershipChange;
@@ -52,7 +52,7 @@ public final class RaftNode {
     private final LeaderRole leaderRole;
     private final Stepper stepper;
     private final Readies readies;
-    private final Storage storage;
+    private final MemoryStorage storage;
 
     /**
      * Creates a node from its saved state. With empty storage it belongs to no group until {@link #bootstrap} creates
@@ -60,7 +60,7 @@ public final class RaftNode {
      *
      * @param random the source of randomized election timeouts
      */
-    public RaftNode(RaftConfig config, Storage storage, RandomGenerator random, RaftLogger logger) {
+    public RaftNode(RaftConfig config, MemoryStorage storage, RandomGenerator random, RaftLogger logger) {
         this.storage = storage;
         RaftLog log = new RaftLog(
                 storage,
@@ -81,9 +81,8 @@ public final class RaftNode {
         CandidateRole candidate = new CandidateRole(core, elections, follower);
         stepper = new Stepper(core, elections, leaderRole, candidate, follower);
 
-        Storage.InitialState saved = storage.initialState();
-        memberships.restore(saved.confState());
-        if (!saved.hardState().isEmpty()) core.load(saved.hardState());
+        memberships.restore(storage.snapshot().meta().confState());
+        if (!storage.hardState().isEmpty()) core.load(storage.hardState());
         if (config.applied() > 0) {
             // Applied entries are committed, but the saved commit index may lag because advancing it does not force a
             // sync.
@@ -257,7 +256,7 @@ public final class RaftNode {
      * Activates a membership change. Call this when applying its entry, before acknowledging the entry. Do not call it
      * for a change the application rejects, nor after installing a snapshot that covers the entry.
      *
-     * @throws IllegalStateException if the change is impossible, which means the members' logs have diverged
+     * @throws IllegalArgumentException if the change is impossible, which means the members' logs have diverged
      */
     public void applyConfChange(MembershipChange change) {
         memberships.apply(change.asV2());

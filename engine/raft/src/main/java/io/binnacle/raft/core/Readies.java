@@ -50,25 +50,25 @@ final class Readies {
 
     boolean hasReady() {
         return !core.outbox.isEmpty()
-                || core.log.hasNextUnstableEntries()
+                || core.log.unstable().hasNextEntries()
                 || (core.log.hasNextCommitted() && !waitsForStorage)
                 || softChanged()
                 || hardChanged()
-                || core.log.nextUnstableSnapshot() != null;
+                || core.log.unstable().nextSnapshot() != null;
     }
 
     Ready next() {
         Check.that(onAdvance.isEmpty(), "two readies without advance() between them");
         SoftState soft = softChanged() ? new SoftState(core.leader(), core.role()) : null;
         HardState hard = hardChanged() ? core.hardState() : null;
-        EntrySlice entries = core.log.nextUnstableEntries();
-        Snapshot snapshot = core.log.nextUnstableSnapshot();
+        EntrySlice entries = core.log.unstable().nextEntries();
+        Snapshot snapshot = core.log.unstable().nextSnapshot();
         EntrySlice committed = nextCommitted();
         boolean mustSync = !entries.isEmpty()
                 || (hard != null && (hard.term() != shownHard.term() || hard.vote() != shownHard.vote()));
         List<Message> messages = core.outbox.takeMessages();
         List<Message> afterAppend = core.outbox.takeAfterAppend();
-        boolean acknowledgeStorage = core.log.hasUnstableEntries() || snapshot != null;
+        boolean acknowledgeStorage = core.log.unstable().hasEntries() || snapshot != null;
 
         if (async) {
             if (!entries.isEmpty() || hard != null || snapshot != null || !afterAppend.isEmpty()) {
@@ -83,7 +83,7 @@ final class Readies {
         shownLeader = core.leader();
         shownRole = core.role();
         if (hard != null) shownHard = hard;
-        core.log.acceptUnstable();
+        core.log.unstable().acceptInProgress();
         if (!committed.isEmpty()) core.log.acceptApplying(committed);
         return new Ready(soft, hard, core.outbox.takeReadStates(), entries, snapshot, committed, messages, mustSync);
     }
@@ -152,7 +152,7 @@ final class Readies {
      * changed, so one must follow in this term.
      */
     private Message storageAppendResponse(@Nullable Snapshot snapshot) {
-        boolean unstable = core.log.hasUnstableEntries();
+        boolean unstable = core.log.unstable().hasEntries();
         return new Message(
                 MessageType.STORAGE_APPEND_RESP,
                 core.id,

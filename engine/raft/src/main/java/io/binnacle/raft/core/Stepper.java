@@ -25,7 +25,7 @@ record Stepper(Core core, Elections elections, LeaderRole leader, CandidateRole 
             case HUP -> campaign();
             case VOTE, PRE_VOTE -> elections.onVoteRequest(m);
             case STORAGE_APPEND_RESP -> {
-                if (m.index() != 0) core.log.stableTo(m.logTerm(), m.index());
+                if (m.index() != 0) core.log.unstable().stableTo(m.logTerm(), m.index());
                 onStoredSnapshot(m.snapshot());
             }
             case STORAGE_APPLY_RESP -> onApplied(m.entries());
@@ -105,7 +105,7 @@ record Stepper(Core core, Elections elections, LeaderRole leader, CandidateRole 
     }
 
     private void onStoredSnapshot(@Nullable Snapshot snapshot) {
-        if (snapshot != null) core.log.stableSnapshotTo(snapshot.index());
+        if (snapshot != null) core.log.unstable().stableSnapshotTo(snapshot.index());
     }
 
     private void onApplied(EntrySlice entries) {

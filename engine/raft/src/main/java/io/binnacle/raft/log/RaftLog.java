@@ -4,10 +4,10 @@ import io.binnacle.base.Check;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.LogRead;
+import io.binnacle.raft.MemoryStorage;
 import io.binnacle.raft.RaftLogger;
 import io.binnacle.raft.Snapshot;
 import io.binnacle.raft.SnapshotStage;
-import io.binnacle.raft.Storage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,10 +21,10 @@ public final class RaftLog {
      * Durable entries, consulted below {@code unstable.offset()}. Only the owner of the node appends to it or compacts
      * it.
      */
-    private final Storage storage;
+    private final MemoryStorage storage;
     /**
      * Entries and a snapshot not yet known to be durable; they take precedence over the storage. Appends and
-     * {@link #restore} fill it, {@link #stableTo} and {@link #stableSnapshotTo} drain it.
+     * {@link #restore} fill it, and acknowledged writes drain it.
      */
     private final UnstableLog unstable;
 
@@ -65,7 +65,7 @@ public final class RaftLog {
     private long received;
 
     /** Creates a log over the storage. Entries after its snapshot are not yet considered committed. */
-    public RaftLog(Storage storage, RaftLogger logger, boolean applyUnstable, long applyingBytesMax) {
+    public RaftLog(MemoryStorage storage, RaftLogger logger, boolean applyUnstable, long applyingBytesMax) {
         this.storage = storage;
         this.logger = logger;
         this.applyUnstable = applyUnstable;
@@ -112,12 +112,12 @@ public final class RaftLog {
         return term;
     }
 
-    /** The term of an entry, or {@link Storage#TERM_COMPACTED} or {@link Storage#TERM_UNAVAILABLE}. */
+    /** The term of an entry, or {@link MemoryStorage#TERM_COMPACTED} or {@link MemoryStorage#TERM_UNAVAILABLE}. */
     public long term(long index) {
         long term = unstable.termOrNone(index);
         if (term >= 0) return term;
-        if (index + 1 < firstIndex()) return Storage.TERM_COMPACTED;
-        if (index > lastIndex()) return Storage.TERM_UNAVAILABLE;
+        if (index + 1 < firstIndex()) return MemoryStorage.TERM_COMPACTED;
+        if (index > lastIndex()) return MemoryStorage.TERM_UNAVAILABLE;
         return storage.term(index);
     }
 
@@ -242,39 +242,9 @@ public final class RaftLog {
 
     // Persisting.
 
-    /** Whether any entries are not yet acknowledged as persisted, including those not yet handed out. */
-    public boolean hasUnstableEntries() {
-        return unstable.hasEntries();
-    }
-
-    /** Whether any entries have not yet been handed out to be persisted. */
-    public boolean hasNextUnstableEntries() {
-        return unstable.hasNextEntries();
-    }
-
-    /** The entries not yet handed out to be persisted. */
-    public EntrySlice nextUnstableEntries() {
-        return unstable.nextEntries();
-    }
-
-    /** The snapshot not yet handed out to be persisted, or null. */
-    public @Nullable Snapshot nextUnstableSnapshot() {
-        return unstable.nextSnapshot();
-    }
-
-    /** Marks all unstable data as handed out. */
-    public void acceptUnstable() {
-        unstable.acceptInProgress();
-    }
-
-    /** Marks the log as persisted up to this entry. */
-    public void stableTo(long term, long index) {
-        unstable.stableTo(term, index);
-    }
-
-    /** Marks the snapshot as persisted. */
-    public void stableSnapshotTo(long index) {
-        unstable.stableSnapshotTo(index);
+    /** What is yet to be handed out for persisting, or to be acknowledged. */
+    public UnstableLog unstable() {
+        return unstable;
     }
 
     /** The last index up to which the storage holds this log's entries. */

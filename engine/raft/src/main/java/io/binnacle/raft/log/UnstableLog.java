@@ -3,9 +3,9 @@ package io.binnacle.raft.log;
 import io.binnacle.base.Check;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.EntrySlice;
+import io.binnacle.raft.MemoryStorage;
 import io.binnacle.raft.RaftLogger;
 import io.binnacle.raft.Snapshot;
-import io.binnacle.raft.Storage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,11 +57,11 @@ public final class UnstableLog {
         return snapshot;
     }
 
-    boolean hasEntries() {
+    public boolean hasEntries() {
         return end > start;
     }
 
-    boolean hasNextEntries() {
+    public boolean hasNextEntries() {
         return offset + size() > offsetInProgress;
     }
 
@@ -71,13 +71,13 @@ public final class UnstableLog {
         return snapshot == null ? -1 : snapshot.index();
     }
 
-    /** The term of the entry or snapshot at this index, or {@link Storage#TERM_UNAVAILABLE} if there is neither. */
+    /** The term of the entry or snapshot at this index, or else {@link MemoryStorage#TERM_UNAVAILABLE}. */
     long termOrNone(long index) {
         if (index < offset) {
-            return snapshot != null && snapshot.index() == index ? snapshot.term() : Storage.TERM_UNAVAILABLE;
+            return snapshot != null && snapshot.index() == index ? snapshot.term() : MemoryStorage.TERM_UNAVAILABLE;
         }
         long place = index - offset;
-        return place < size() ? slots[start + (int) place].term() : Storage.TERM_UNAVAILABLE;
+        return place < size() ? slots[start + (int) place].term() : MemoryStorage.TERM_UNAVAILABLE;
     }
 
     /** Entries [low, high), which must lie within the unstable log. */
@@ -87,26 +87,25 @@ public final class UnstableLog {
     }
 
     /** The entries not yet handed out to be persisted. */
-    EntrySlice nextEntries() {
+    public EntrySlice nextEntries() {
         return hasNextEntries() ? slice(offsetInProgress, offset + size()) : EntrySlice.EMPTY;
     }
 
     /** The snapshot, unless it has already been handed out to be persisted. */
-    @Nullable
-    Snapshot nextSnapshot() {
+    public @Nullable Snapshot nextSnapshot() {
         return snapshotInProgress ? null : snapshot;
     }
 
     /** Marks all entries and the snapshot as handed out. */
-    void acceptInProgress() {
+    public void acceptInProgress() {
         if (hasEntries()) offsetInProgress = offset + size();
         if (snapshot != null) snapshotInProgress = true;
     }
 
     /** Marks the log as persisted up to this entry, unless the entry has since been replaced. */
-    void stableTo(long term, long index) {
+    public void stableTo(long term, long index) {
         long held = termOrNone(index);
-        if (held == Storage.TERM_UNAVAILABLE) {
+        if (held == MemoryStorage.TERM_UNAVAILABLE) {
             logger.info("entry at index " + index + " missing from unstable log; ignoring");
             return;
         }
@@ -128,7 +127,7 @@ public final class UnstableLog {
     }
 
     /** Marks the snapshot as persisted. */
-    void stableSnapshotTo(long index) {
+    public void stableSnapshotTo(long index) {
         if (snapshot != null && snapshot.index() == index) {
             snapshot = null;
             snapshotInProgress = false;

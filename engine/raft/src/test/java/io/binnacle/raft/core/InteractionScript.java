@@ -139,13 +139,13 @@ final class InteractionScript {
     }
 
     private void printLog(ScriptMember member) {
-        long first = member.firstIndex();
-        long last = member.lastIndex();
+        long first = member.log.firstIndex();
+        long last = member.log.lastIndex();
         if (first > last) {
             output.print("log is empty: first index=" + first + ", last index=" + last + "\n");
             return;
         }
-        output.print(Describe.entries((EntrySlice) member.entries(first, last + 1, Long.MAX_VALUE)));
+        output.print(Describe.entries((EntrySlice) member.log.entries(first, last + 1, Long.MAX_VALUE)));
     }
 
     private void printStates() {
@@ -160,7 +160,7 @@ final class InteractionScript {
 
     private void sendSnapshot(long from, long to) {
         ScriptMember sender = member(from);
-        Message message = Message.install(to, from, sender.node.term(), sender.snapshot());
+        Message message = Message.install(to, from, sender.node.term(), sender.log.snapshot());
         inFlight.add(message);
         output.print(Describe.message(message) + "\n");
     }

@@ -4,21 +4,18 @@ import io.binnacle.raft.ConfState;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.HardState;
-import io.binnacle.raft.LogRead;
 import io.binnacle.raft.MemoryStorage;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.RaftConfig;
 import io.binnacle.raft.RaftLogger;
 import io.binnacle.raft.Snapshot;
-import io.binnacle.raft.SnapshotMeta;
-import io.binnacle.raft.Storage;
 import io.binnacle.raft.confchange.MembershipChange;
 import java.util.ArrayDeque;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /** A member in a script: a node, its storage, and the pending work of its two agents. */
-final class ScriptMember implements Storage {
+final class ScriptMember {
 
     static final MemoryStorage.Fetcher NO_FETCH = (low, high, maxBytes) -> {
         throw new AssertionError("entries " + low + ".." + high + " are not in memory");
@@ -29,13 +26,11 @@ final class ScriptMember implements Storage {
     final ArrayDeque<Message> appendWork = new ArrayDeque<>();
     final ArrayDeque<Message> applyWork = new ArrayDeque<>();
     final RaftNode node;
-    private Snapshot newest; // the state machine, ready to be sent at any moment
 
     ScriptMember(RaftConfig config, Snapshot start, RaftLogger logger) {
         this.config = config;
-        this.newest = start;
         if (start.index() > 0) log.applySnapshot(start);
-        node = new RaftNode(config, this, new SplittableRandom(config.id()), logger);
+        node = new RaftNode(config, log, new SplittableRandom(config.id()), logger);
     }
 
     void store(@Nullable HardState hard, EntrySlice entries, @Nullable Snapshot snapshot) {
@@ -49,42 +44,12 @@ final class ScriptMember implements Storage {
 
     void apply(EntrySlice entries) {
         for (Entry entry : entries) {
-            ConfState members = newest.meta().confState();
+            ConfState members = log.snapshot().meta().confState();
             if (entry.changesMembership()) {
                 node.applyConfChange(MembershipChange.of(entry.type(), entry.data()));
                 members = node.confState();
             }
-            newest = new Snapshot(new SnapshotMeta(members, entry.index(), entry.term()), null);
+            log.createSnapshot(entry.index(), members, null); // the state machine can be sent at any moment
         }
-    }
-
-    @Override
-    public InitialState initialState() {
-        return log.initialState();
-    }
-
-    @Override
-    public LogRead entries(long low, long high, long maxBytes) {
-        return log.entries(low, high, maxBytes);
-    }
-
-    @Override
-    public long term(long index) {
-        return log.term(index);
-    }
-
-    @Override
-    public long firstIndex() {
-        return log.firstIndex();
-    }
-
-    @Override
-    public long lastIndex() {
-        return log.lastIndex();
-    }
-
-    @Override
-    public Snapshot snapshot() {
-        return newest;
     }
 }

@@ -5,11 +5,11 @@ import io.binnacle.raft.ConfState;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.HardState;
+import io.binnacle.raft.MemoryStorage;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
 import io.binnacle.raft.ReadState;
 import io.binnacle.raft.Snapshot;
-import io.binnacle.raft.Storage;
 import io.binnacle.raft.core.RaftNode;
 import io.binnacle.sim.world.Violation;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ final class Laws {
     }
 
     /** Election safety and leader completeness. */
-    void elected(RaftNode node, Storage log) {
+    void elected(RaftNode node, MemoryStorage log) {
         if (leaderOfTerm.put(node.term(), node.id()) != null) {
             throw new Violation("election safety", "term " + node.term() + " has a second leader, " + node.id());
         }
@@ -102,7 +102,7 @@ final class Laws {
     }
 
     /** Log matching: the same index and term imply the same entry and the same predecessor. */
-    void stored(long id, EntrySlice entries, Storage log) {
+    void stored(long id, EntrySlice entries, MemoryStorage log) {
         for (Entry entry : entries) {
             Stored here = new Stored(entry, log.term(entry.index() - 1));
             Stored known = stored.putIfAbsent(new Place(entry.term(), entry.index()), here);

@@ -151,7 +151,7 @@ public final class MemberAssembly {
 
         Membership.State members = replica.membership().state();
         MemoryStorage memory = storage(members, entries, commit, links);
-        logWriter.reached(memory.initialState().hardState().commit());
+        logWriter.reached(memory.hardState().commit());
         AppliedPosition from = startPosition(memory, members);
         Snapshots snapshots = snapshots(logWriter, members);
         StateMachine.Rules rules = new StateMachine.Rules(quota, setup.cluster().learnersMax());
@@ -224,7 +224,7 @@ public final class MemberAssembly {
 
     /** Skips the entries that are already in the database, up to the log's commit index. */
     private AppliedPosition startPosition(MemoryStorage memory, Membership.State members) {
-        long commit = memory.initialState().hardState().commit();
+        long commit = memory.hardState().commit();
         long applied = Math.max(log.at().index(), Math.min(backend.consistentIndex(), commit));
         return new AppliedPosition(applied, applied == 0 ? 0 : memory.term(applied), members);
     }
