@@ -1,5 +1,6 @@
 package io.binnacle.wal;
 
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,15 +42,9 @@ final class EntryPositions {
     private int makeRoom(int at) {
         int moved = at - head;
         int capacity = head > offsets.length / 2 ? offsets.length : Math.max(64, offsets.length * 2);
-        SegmentName[] newSegments = new SegmentName[capacity];
-        long[] newOffsets = new long[capacity];
-        int[] newCrcs = new int[capacity];
-        System.arraycopy(segments, head, newSegments, 0, moved);
-        System.arraycopy(offsets, head, newOffsets, 0, moved);
-        System.arraycopy(crcs, head, newCrcs, 0, moved);
-        segments = newSegments;
-        offsets = newOffsets;
-        crcs = newCrcs;
+        segments = Arrays.copyOfRange(segments, head, head + capacity);
+        offsets = Arrays.copyOfRange(offsets, head, head + capacity);
+        crcs = Arrays.copyOfRange(crcs, head, head + capacity);
         head = 0;
         return moved;
     }

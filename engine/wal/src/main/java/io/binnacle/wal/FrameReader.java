@@ -29,7 +29,7 @@ final class FrameReader {
     private static final long RECORD_BYTES_MASK = 0x00FFFFFFFFFFFFFFL;
 
     private final DiskFile file;
-    private final String name;
+    private final SegmentName segment;
     private final boolean last;
     private final long size;
     private final ByteBuffer chunk;
@@ -42,9 +42,9 @@ final class FrameReader {
     private int crcBefore;
 
     /** Creates a reader at the start of a segment. Only the last segment of a log may be torn. */
-    FrameReader(DiskFile file, String name, boolean last, int crc) throws IOException {
+    FrameReader(DiskFile file, SegmentName segment, boolean last, int crc) throws IOException {
         this.file = file;
-        this.name = name;
+        this.segment = segment;
         this.last = last;
         this.crc = crc;
         this.size = file.size();
@@ -54,10 +54,14 @@ final class FrameReader {
     }
 
     /** Creates a reader at a frame within the segment, where the rolling checksum is {@code crc}. */
-    static FrameReader at(DiskFile file, String name, long offset, int crc) throws IOException {
-        FrameReader reader = new FrameReader(file, name, false, crc);
+    static FrameReader at(DiskFile file, SegmentName segment, long offset, int crc) throws IOException {
+        FrameReader reader = new FrameReader(file, segment, false, crc);
         reader.offset = offset;
         return reader;
+    }
+
+    SegmentName segment() {
+        return segment;
     }
 
     /** The offset of the next frame, just after the last valid record. */
@@ -243,6 +247,6 @@ final class FrameReader {
     }
 
     WalException failure(WalException.Kind kind, String what) {
-        return new WalException(kind, what + ": in file '" + name + "' at position: " + frameOffset);
+        return new WalException(kind, what + ": in file '" + segment + "' at position: " + frameOffset);
     }
 }

@@ -361,10 +361,7 @@ public final class Wal implements AutoCloseable {
                     reader == null || !position.segment().equals(current) ? -1 : position.offset() - reader.offset();
             if (reader == null || ahead < 0 || ahead > SKIP_BYTES_MAX) {
                 reader = FrameReader.at(
-                        fileOf(position.segment()),
-                        position.segment().toString(),
-                        position.offset(),
-                        position.crcBefore());
+                        fileOf(position.segment()), position.segment(), position.offset(), position.crcBefore());
                 current = position.segment();
             }
             WalRecord record = reader.next();

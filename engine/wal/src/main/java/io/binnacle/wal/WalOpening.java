@@ -95,8 +95,8 @@ final class WalOpening {
         for (int index = 0; index < held.size(); index++) {
             Held segment = held.get(index);
             boolean last = index == held.size() - 1;
-            FrameReader reader = new FrameReader(segment.file(), segment.name().toString(), last, crc);
-            WalReading.readAll(reader, segment.name(), reading::take);
+            FrameReader reader = new FrameReader(segment.file(), segment.name(), last, crc);
+            WalReading.readAll(reader, reading::take);
             reading.checkHead(segment.name());
             crc = reader.crc();
             end = reader.offset();
@@ -112,9 +112,9 @@ final class WalOpening {
      */
     private boolean repair() throws IOException {
         Held last = held.getLast();
-        FrameReader reader = new FrameReader(last.file(), last.name().toString(), true, 0);
+        FrameReader reader = new FrameReader(last.file(), last.name(), true, 0);
         try {
-            WalReading.readAll(reader, last.name(), (segment, offset, crc, record) -> {});
+            WalReading.readAll(reader, (unused, record) -> {});
             return false; // an earlier segment is truncated, which cannot be repaired
         } catch (WalException torn) {
             if (torn.kind() != WalException.Kind.UNEXPECTED_END) return false;

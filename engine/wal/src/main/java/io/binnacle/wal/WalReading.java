@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 /** The rules for turning records into log contents, and the two ways to read a log without opening it for writing. */
 public final class WalReading {
 
-    /** Receives every record in order; {@code crcBefore} is the rolling checksum before the record. */
+    /** Receives every record in order, with the reader that has just read it. */
     interface RecordSink {
-        void record(SegmentName segment, long offset, int crcBefore, WalRecord record) throws IOException;
+        void record(FrameReader reader, WalRecord record) throws IOException;
     }
 
     /** Entry types. */
@@ -90,7 +90,7 @@ public final class WalReading {
         List<SegmentName> names = SegmentName.among(disk.list(directory));
         List<WalSnapshot> snapshots = new ArrayList<>();
         HardState[] last = {new HardState(0, 0, 0)};
-        scan(disk, directory, names, (segment, offset, unused, record) -> {
+        scan(disk, directory, names, (reader, record) -> {
             Bytes data = Objects.requireNonNullElse(record.data(), Bytes.EMPTY);
             try {
                 if (record.type() == RecordType.SNAPSHOT) {
@@ -99,7 +99,7 @@ public final class WalReading {
                     last[0] = HardState.decode(data);
                 }
             } catch (ProtoFormatException malformed) {
-                throw malformed(segment, offset, malformed);
+                throw malformed(reader, malformed);
             }
         });
         snapshots.removeIf(snapshot -> Long.compareUnsigned(snapshot.index(), last[0].commit()) > 0);
@@ -116,8 +116,8 @@ public final class WalReading {
     public static @Nullable Bytes metadata(Disk disk, Path directory) throws IOException {
         List<SegmentName> names = SegmentName.among(disk.list(directory));
         if (names.isEmpty()) return null;
-        String first = names.getFirst().toString();
-        try (DiskFile file = disk.open(directory.resolve(first), Disk.Open.READ)) {
+        SegmentName first = names.getFirst();
+        try (DiskFile file = disk.open(directory.resolve(first.toString()), Disk.Open.READ)) {
             FrameReader reader = new FrameReader(file, first, names.size() == 1, 0);
             for (WalRecord record; (record = reader.next()) != null; ) {
                 if (record.type() == RecordType.METADATA) return record.data();
@@ -160,8 +160,8 @@ public final class WalReading {
             SegmentName name = names.get(index);
             boolean last = index == names.size() - 1;
             try (DiskFile file = disk.open(directory.resolve(name.toString()), Disk.Open.READ)) {
-                FrameReader reader = new FrameReader(file, name.toString(), last, crc);
-                readAll(reader, name, sink);
+                FrameReader reader = new FrameReader(file, name, last, crc);
+                readAll(reader, sink);
                 crc = reader.crc();
             } catch (WalException failed) {
                 if (!last || failed.kind() != WalException.Kind.UNEXPECTED_END) throw failed;
@@ -170,55 +170,49 @@ public final class WalReading {
     }
 
     /** Reads to the segment's end. */
-    static void readAll(FrameReader reader, SegmentName name, RecordSink sink) throws IOException {
+    static void readAll(FrameReader reader, RecordSink sink) throws IOException {
         for (WalRecord record; (record = reader.next()) != null; ) {
-            sink.record(name, reader.frameOffset(), reader.crcBefore(), record);
+            sink.record(reader, record);
         }
     }
 
-    void take(SegmentName segment, long offset, int crcBefore, WalRecord record) throws WalException {
+    void take(FrameReader reader, WalRecord record) throws WalException {
         Bytes data = Objects.requireNonNullElse(record.data(), Bytes.EMPTY);
         try {
             switch ((int) record.type()) {
-                case (int) RecordType.METADATA -> metadata(segment, offset, data);
-                case (int) RecordType.ENTRY -> entry(segment, offset, crcBefore, Entry.decode(data));
-                case (int) RecordType.STATE -> state(segment, offset, HardState.decode(data));
+                case (int) RecordType.METADATA -> metadata(reader, data);
+                case (int) RecordType.ENTRY -> entry(reader, Entry.decode(data));
+                case (int) RecordType.STATE -> state(reader, HardState.decode(data));
                 case (int) RecordType.CRC -> {}
-                case (int) RecordType.SNAPSHOT -> snapshot(segment, offset, WalSnapshot.decode(data));
+                case (int) RecordType.SNAPSHOT -> snapshot(reader, WalSnapshot.decode(data));
                 default ->
-                    throw failure(
-                            WalException.Kind.UNKNOWN_RECORD,
-                            "unexpected block type " + record.type(),
-                            segment,
-                            offset);
+                    throw reader.failure(WalException.Kind.UNKNOWN_RECORD, "unexpected block type " + record.type());
             }
         } catch (ProtoFormatException malformed) {
-            throw malformed(segment, offset, malformed);
+            throw malformed(reader, malformed);
         }
     }
 
-    private void metadata(SegmentName segment, long offset, Bytes data) throws WalException {
+    private void metadata(FrameReader reader, Bytes data) throws WalException {
         if (metadata != null && !metadata.equals(data)) {
-            throw failure(WalException.Kind.METADATA_CONFLICT, "wal: conflicting metadata found", segment, offset);
+            throw reader.failure(WalException.Kind.METADATA_CONFLICT, "wal: conflicting metadata found");
         }
         metadata = data;
-        withMetadata = segment;
+        withMetadata = reader.segment();
     }
 
     /**
      * The checksum does not cover a record's type, and hard states and entries have similar encodings, so terms are
      * checked to detect a mix-up. Terms never decrease, and term 0 has no commit or vote.
      */
-    private void state(SegmentName segment, long offset, HardState next) throws WalException {
+    private void state(FrameReader reader, HardState next) throws WalException {
         boolean later = state == null || Long.compareUnsigned(next.term(), state.term()) >= 0;
         boolean empty = next.term() == 0 && (next.vote() != 0 || next.commit() != 0);
         if (!later || empty) {
-            throw failure(
+            throw reader.failure(
                     WalException.Kind.MALFORMED,
                     "wal: hard state of term " + Long.toUnsignedString(next.term()) + " after term "
-                            + (state == null ? "0" : Long.toUnsignedString(state.term())),
-                    segment,
-                    offset);
+                            + (state == null ? "0" : Long.toUnsignedString(state.term())));
         }
         state = next;
     }
@@ -227,7 +221,7 @@ public final class WalReading {
      * Detects a hard state misread as an entry: an entry has a term and a known type, a membership change has data, and
      * terms never decrease.
      */
-    private void checkEntry(SegmentName segment, long offset, Entry entry) throws WalException {
+    private void checkEntry(FrameReader reader, Entry entry) throws WalException {
         long position = entry.index() - at.index() - 1;
         Entry before = position > 0 && position <= entries.size() ? entries.get((int) position - 1) : null;
         boolean known = switch (entry.type()) {
@@ -239,13 +233,11 @@ public final class WalReading {
         };
         boolean ordered = before == null || Long.compareUnsigned(before.term(), entry.term()) <= 0;
         if (known && ordered && entry.term() != 0 && entry.index() != 0) return;
-        throw failure(
+        throw reader.failure(
                 WalException.Kind.MALFORMED,
                 "wal: entry " + Long.toUnsignedString(entry.index()) + " of type " + entry.type()
                         + " and term " + Long.toUnsignedString(entry.term())
-                        + (before == null ? "" : " after one of term " + Long.toUnsignedString(before.term())),
-                segment,
-                offset);
+                        + (before == null ? "" : " after one of term " + Long.toUnsignedString(before.term())));
     }
 
     private boolean startsTerm(Entry entry, @Nullable Entry before) {
@@ -253,38 +245,34 @@ public final class WalReading {
         return state != null && Long.compareUnsigned(entry.term(), state.term()) > 0;
     }
 
-    private void entry(SegmentName segment, long offset, int crcBefore, Entry entry) throws WalException {
-        checkEntry(segment, offset, entry);
+    private void entry(FrameReader reader, Entry entry) throws WalException {
+        checkEntry(reader, entry);
         long index = entry.index();
         if (index == at.index()) termAtSnapshot = entry.term();
         if (index > at.index()) {
             long position = index - at.index() - 1;
             if (position > entries.size()) {
-                throw failure(
+                throw reader.failure(
                         WalException.Kind.GAP,
                         "wal: slice bounds out of range, entry " + index + " after " + entries.size()
-                                + " entries from snapshot index " + at.index(),
-                        segment,
-                        offset);
+                                + " entries from snapshot index " + at.index());
             }
             // a new leader's entries replace the uncommitted tail
             entries.subList((int) position, entries.size()).clear();
             entries.add(kept.apply(entry));
-            positions.put(index, segment, offset, crcBefore);
+            positions.put(index, reader.segment(), reader.frameOffset(), reader.crcBefore());
         }
         replaced = index <= at.index();
         lastIndex = index;
     }
 
-    private void snapshot(SegmentName segment, long offset, WalSnapshot snapshot) throws WalException {
+    private void snapshot(FrameReader reader, WalSnapshot snapshot) throws WalException {
         if (snapshot.index() == at.index()) {
             if (snapshot.term() != at.term()) {
-                throw failure(
+                throw reader.failure(
                         WalException.Kind.SNAPSHOT_MISMATCH,
                         "wal: snapshot mismatch: index " + at.index() + " has term " + snapshot.term() + ", not "
-                                + at.term(),
-                        segment,
-                        offset);
+                                + at.term());
             }
             snapshotFound = true;
             if (termAtSnapshot != at.term()) { // a snapshot from another member replaced the whole log
@@ -298,7 +286,8 @@ public final class WalReading {
     /** Every segment must start with metadata that identifies the log's owner. */
     void checkHead(SegmentName segment) throws WalException {
         if (withMetadata == null || withMetadata.sequence() != segment.sequence()) {
-            throw failure(WalException.Kind.MALFORMED, "wal: no metadata record", segment, 0);
+            throw new WalException(
+                    WalException.Kind.MALFORMED, "wal: no metadata record: in file '" + segment + "' at position: 0");
         }
     }
 
@@ -326,11 +315,7 @@ public final class WalReading {
         return new WalContents(metadata, state, current, lastIndex);
     }
 
-    private static WalException failure(WalException.Kind kind, String what, SegmentName segment, long offset) {
-        return new WalException(kind, what + ": in file '" + segment + "' at position: " + offset);
-    }
-
-    private static WalException malformed(SegmentName segment, long offset, ProtoFormatException why) {
-        return failure(WalException.Kind.MALFORMED, "proto: " + why.getMessage(), segment, offset);
+    private static WalException malformed(FrameReader reader, ProtoFormatException why) {
+        return reader.failure(WalException.Kind.MALFORMED, "proto: " + why.getMessage());
     }
 }

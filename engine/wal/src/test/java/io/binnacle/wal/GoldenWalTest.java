@@ -12,6 +12,7 @@ import io.binnacle.api.raftpb.Snapshot;
 import io.binnacle.api.raftpb.WalRecord;
 import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
@@ -87,7 +88,8 @@ class GoldenWalTest {
         JsonNode expected = segment.get("records");
         try (DiskFile file = disk.open(path, Disk.Open.READ)) {
             assertThat(file.size()).isEqualTo(segment.get("length").asLong());
-            FrameReader reader = new FrameReader(file, path.getFileName().toString(), true, 0);
+            FrameReader reader = new FrameReader(
+                    file, Check.present(SegmentName.parse(path.getFileName().toString())), true, 0);
             FrameWriter writer =
                     new FrameWriter(64, 0, (int) expected.get(0).get("crc").asLong());
             int count = 0;
