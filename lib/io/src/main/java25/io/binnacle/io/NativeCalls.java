@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
 
 /**
  * The Linux calls that Java does not expose: open-file-description locks, {@code flock}, {@code fallocate}, mappings
@@ -94,13 +95,26 @@ final class NativeCalls {
         return LINKER.downcallHandle(LINKER.defaultLookup().findOrThrow(name), SIX_WORDS, CAPTURE);
     }
 
-    private static long call(MethodHandle function, MemorySegment state, long a, long b, long c, long d) {
-        return call(function, state, a, b, c, d, 0);
+    /** What a function has returned. The error number means something only after a failure. */
+    private record Result(long value, int errno) {
+
+        /** For the functions that return an int, and -1 on failure. */
+        boolean failed() {
+            return (int) value < 0;
+        }
+
+        int orThrow(String operation) throws IOException {
+            if (failed()) throw new IOException(operation + ": " + text(errno));
+            return (int) value;
+        }
     }
 
-    private static long call(MethodHandle function, MemorySegment state, long a, long b, long c, long d, long e) {
-        try {
-            return (long) function.invokeExact(state, a, b, c, d, e, 0L);
+    private static Result call(MethodHandle function, long... arguments) {
+        long[] words = Arrays.copyOf(arguments, 5);
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment state = arena.allocate(STATE);
+            long value = (long) function.invokeExact(state, words[0], words[1], words[2], words[3], words[4], 0L);
+            return new Result(value, state.get(ValueLayout.JAVA_INT, ERRNO_OFFSET));
         } catch (RuntimeException | Error unchecked) {
             throw unchecked;
         } catch (Throwable impossible) { // method handles declare it, but a native function throws nothing
@@ -108,38 +122,32 @@ final class NativeCalls {
         }
     }
 
-    /** Repeats a call that returns an int, and -1 on failure, for as long as a signal interrupts it. */
-    private static int callToEnd(MethodHandle function, MemorySegment state, long a, long b, long c, long d) {
-        int result;
+    /** Repeats a call for as long as a signal interrupts it. */
+    private static Result callToEnd(MethodHandle function, long... arguments) {
+        Result result;
         do {
-            result = (int) call(function, state, a, b, c, d);
-        } while (result < 0 && errno(state) == EINTR);
+            result = call(function, arguments);
+        } while (result.failed() && result.errno() == EINTR);
         return result;
     }
 
     /** {@code open(2)} with close-on-exec. The caller must {@link #close} the descriptor. */
     static int open(Path path, int flags, int mode) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
-            MemorySegment state = arena.allocate(STATE);
-            MemorySegment name = arena.allocateFrom(path.toString());
-            int descriptor = callToEnd(OPEN, state, name.address(), flags | O_CLOEXEC, mode, 0);
-            if (descriptor >= 0) return descriptor;
-            throw switch (errno(state)) {
+            Result opened = callToEnd(OPEN, arena.allocateFrom(path.toString()).address(), flags | O_CLOEXEC, mode);
+            if (!opened.failed()) return (int) opened.value();
+            throw switch (opened.errno()) {
                 case ENOENT -> new NoSuchFileException(path.toString(), null, "open: " + text(ENOENT));
                 case EEXIST -> new FileAlreadyExistsException(path.toString(), null, "create: " + text(EEXIST));
-                default -> failure("open", path, errno(state));
+                default -> failure("open", path, opened.errno());
             };
         }
     }
 
     static void close(int descriptor, Path path) throws IOException {
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment state = arena.allocate(STATE);
-            // Linux releases the descriptor regardless of the result, so close is never retried.
-            if ((int) call(CLOSE, state, descriptor, 0, 0, 0) != 0 && errno(state) != EINTR) {
-                throw failure("close", path, errno(state));
-            }
-        }
+        // Linux releases the descriptor regardless of the result, so close is never retried.
+        Result closed = call(CLOSE, descriptor);
+        if (closed.failed() && closed.errno() != EINTR) throw failure("close", path, closed.errno());
     }
 
     /** Locks the whole file for this open file description, without blocking; returns false if another holds it. */
@@ -148,35 +156,29 @@ final class NativeCalls {
             MemorySegment whole = arena.allocate(FLOCK_BYTES, 8); // start 0, length 0: the whole file
             whole.set(ValueLayout.JAVA_SHORT, 0, F_WRLCK);
             whole.set(ValueLayout.JAVA_SHORT, 2, SEEK_SET);
-            return tryLock(FCNTL, descriptor, F_OFD_SETLK, whole.address(), path);
+            return isLocked(callToEnd(FCNTL, descriptor, F_OFD_SETLK, whole.address()), path);
         }
     }
 
     /** {@code flock(2)} without blocking; returns false if a conflicting lock is held. */
     static boolean tryFlock(int descriptor, boolean shared, Path path) throws IOException {
-        return tryLock(FLOCK, descriptor, (shared ? LOCK_SH : LOCK_EX) | LOCK_NB, 0, path);
+        return isLocked(callToEnd(FLOCK, descriptor, (shared ? LOCK_SH : LOCK_EX) | LOCK_NB), path);
     }
 
-    private static boolean tryLock(MethodHandle function, int descriptor, int operation, long argument, Path path)
-            throws IOException {
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment state = arena.allocate(STATE);
-            if (callToEnd(function, state, descriptor, operation, argument, 0) == 0) return true;
-            if (errno(state) == EAGAIN || errno(state) == EACCES) return false;
-            throw failure("lock", path, errno(state));
-        }
+    private static boolean isLocked(Result locked, Path path) throws IOException {
+        if (!locked.failed()) return true;
+        if (locked.errno() == EAGAIN || locked.errno() == EACCES) return false;
+        throw failure("lock", path, locked.errno());
     }
 
     /**
      * Reserves blocks up to {@code length}, extending the file; returns false if the file system does not support this.
      */
     static boolean allocate(int descriptor, long length, Path path) throws IOException {
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment state = arena.allocate(STATE);
-            if (callToEnd(FALLOCATE, state, descriptor, 0, 0, length) == 0) return true;
-            if (errno(state) == EOPNOTSUPP || errno(state) == ENOSYS) return false;
-            throw failure("allocate", path, errno(state));
-        }
+        Result allocated = callToEnd(FALLOCATE, descriptor, 0, 0, length);
+        if (!allocated.failed()) return true;
+        if (allocated.errno() == EOPNOTSUPP || allocated.errno() == ENOSYS) return false;
+        throw failure("allocate", path, allocated.errno());
     }
 
     /**
@@ -184,40 +186,33 @@ final class NativeCalls {
      * until the file grows to cover them. Unmapped when the arena is closed.
      */
     static MemorySegment map(int descriptor, long length, Arena arena, Path path) throws IOException {
-        try (Arena scratch = Arena.ofConfined()) {
-            MemorySegment state = scratch.allocate(STATE);
-            long address = call(MMAP, state, 0, length, PROT_READ, MAP_SHARED | MAP_NORESERVE, descriptor);
-            if (address == MAP_FAILED) throw failure("map " + length + " bytes", path, errno(state));
-            return MemorySegment.ofAddress(address)
-                    .reinterpret(length, arena, mapping -> unmap(mapping.address(), length))
-                    .asReadOnly();
-        }
+        Result mapped = call(MMAP, 0, length, PROT_READ, MAP_SHARED | MAP_NORESERVE, descriptor);
+        if (mapped.value() == MAP_FAILED) throw failure("map " + length + " bytes", path, mapped.errno());
+        return MemorySegment.ofAddress(mapped.value())
+                .reinterpret(length, arena, mapping -> unmap(mapping.address(), length))
+                .asReadOnly();
     }
 
     static int pageBytes() {
-        return (int) call(function("getpagesize"), 0, 0);
+        return (int) call(function("getpagesize")).value();
     }
 
     /** Advises the OS on a part of a mapping. If the advice is ignored, only performance suffers. */
     static void advise(MemorySegment mapped, int advice) {
-        try (Arena scratch = Arena.ofConfined()) {
-            call(MADVISE, scratch.allocate(STATE), mapped.address(), mapped.byteSize(), advice, 0);
-        }
+        call(MADVISE, mapped.address(), mapped.byteSize(), advice);
     }
 
     /** The same for a part of a file. */
     static void advise(int descriptor, long offset, long length, int advice) {
-        try (Arena scratch = Arena.ofConfined()) {
-            call(FADVISE, scratch.allocate(STATE), descriptor, offset, length, advice);
-        }
+        call(FADVISE, descriptor, offset, length, advice);
     }
 
     /** One bit for each of up to 32 mapped pages, set if the page is in memory or the OS does not say. */
     static int resident(MemorySegment mapped) {
         try (Arena scratch = Arena.ofConfined()) {
             MemorySegment flags = scratch.allocate(Integer.SIZE);
-            MemorySegment state = scratch.allocate(STATE);
-            if ((int) call(MINCORE, state, mapped.address(), mapped.byteSize(), flags.address(), 0) != 0) return -1;
+            if (call(MINCORE, mapped.address(), mapped.byteSize(), flags.address())
+                    .failed()) return -1;
             byte[] pages = flags.toArray(ValueLayout.JAVA_BYTE);
             int bits = 0;
             for (int page = 0; page < pages.length; page++) bits |= (pages[page] & 1) << page;
@@ -226,11 +221,8 @@ final class NativeCalls {
     }
 
     private static void unmap(long address, long length) {
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment state = arena.allocate(STATE);
-            int result = (int) call(MUNMAP, state, address, length, 0, 0);
-            if (result != 0) throw new IllegalStateException("munmap: " + text(errno(state)));
-        }
+        Result unmapped = call(MUNMAP, address, length);
+        if (unmapped.failed()) throw new IllegalStateException("munmap: " + text(unmapped.errno()));
     }
 
     /** Looked up only when a datagram is sent. */
@@ -261,22 +253,17 @@ final class NativeCalls {
             throw new IOException("dial unixgram " + address + ": connect: invalid argument");
         }
         try (Arena arena = Arena.ofConfined()) {
-            MemorySegment state = arena.allocate(STATE);
             MemorySegment to = arena.allocate(Sockets.ADDRESS_BYTES, 2);
             to.set(ValueLayout.JAVA_SHORT, 0, (short) Sockets.AF_UNIX);
             MemorySegment.copy(name, 0, to, ValueLayout.JAVA_BYTE, Sockets.PATH_OFFSET, name.length);
-            int socket =
-                    (int) call(Sockets.SOCKET, state, Sockets.AF_UNIX, Sockets.SOCK_DGRAM | Sockets.SOCK_CLOEXEC, 0, 0);
-            if (socket < 0) throw new IOException("dial unixgram " + address + ": socket: " + text(errno(state)));
+            Result opened = call(Sockets.SOCKET, Sockets.AF_UNIX, Sockets.SOCK_DGRAM | Sockets.SOCK_CLOEXEC, 0);
+            int socket = opened.orThrow("dial unixgram " + address + ": socket");
             try {
-                if ((int) call(Sockets.CONNECT, state, socket, to.address(), end, 0) != 0) {
-                    throw new IOException("dial unixgram " + address + ": connect: " + text(errno(state)));
-                }
+                call(Sockets.CONNECT, socket, to.address(), end).orThrow("dial unixgram " + address + ": connect");
                 MemorySegment bytes = arena.allocate(Math.max(1, message.length));
                 MemorySegment.copy(message, 0, bytes, ValueLayout.JAVA_BYTE, 0, message.length);
-                if (call(Sockets.SEND, state, socket, bytes.address(), message.length, Sockets.MSG_NOSIGNAL) < 0) {
-                    throw new IOException("write unixgram ->" + address + ": write: " + text(errno(state)));
-                }
+                call(Sockets.SEND, socket, bytes.address(), message.length, Sockets.MSG_NOSIGNAL)
+                        .orThrow("write unixgram ->" + address + ": write");
             } finally {
                 close(socket, Path.of("socket"));
             }
@@ -294,13 +281,9 @@ final class NativeCalls {
 
     /** Sets a thread's nice value to the caller's plus some steps. Linux caps it at 19. */
     static void makeNicer(int thread, int steps, Path path) throws IOException {
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment state = arena.allocate(STATE);
-            int own = (int) call(Priorities.GET, state, Priorities.PRIO_PROCESS, 0, 0, 0);
-            if ((int) call(Priorities.SET, state, Priorities.PRIO_PROCESS, thread, (long) own + steps, 0) != 0) {
-                throw failure("setpriority", path, errno(state));
-            }
-        }
+        int own = (int) call(Priorities.GET, Priorities.PRIO_PROCESS, 0).value();
+        call(Priorities.SET, Priorities.PRIO_PROCESS, thread, (long) own + steps)
+                .orThrow("setpriority " + path);
     }
 
     /** Looked up only when signals are handled. */
@@ -341,24 +324,13 @@ final class NativeCalls {
         call(Signals.AT_EXIT, LINKER.defaultLookup().findOrThrow(function).address(), argument);
     }
 
-    private static long call(MethodHandle function, long first, long second) {
-        try (Arena arena = Arena.ofConfined()) {
-            return call(function, arena.allocate(STATE), first, second, 0, 0);
-        }
-    }
-
-    private static int errno(MemorySegment state) {
-        return state.get(ValueLayout.JAVA_INT, ERRNO_OFFSET);
-    }
-
     private static IOException failure(String operation, Path path, int error) {
         return new IOException(operation + " " + path + ": " + text(error));
     }
 
     private static String text(int error) {
-        try (Arena arena = Arena.ofConfined()) {
-            long address = call(STRERROR, arena.allocate(STATE), error, 0, 0, 0);
-            return MemorySegment.ofAddress(address).reinterpret(256).getString(0);
-        }
+        return MemorySegment.ofAddress(call(STRERROR, error).value())
+                .reinterpret(256)
+                .getString(0);
     }
 }
