@@ -30,7 +30,7 @@ public final class RefusalStatus {
     private static final Map<Refusal, Status> BY_REFUSAL = new EnumMap<>(Refusal.class);
 
     static {
-        for (Refusal why : Refusal.values()) BY_REFUSAL.put(why, new Status(codeOf(why), why.text()));
+        for (Refusal why : Refusal.values()) BY_REFUSAL.put(why, new Status(why.code(), why.text()));
     }
 
     private RefusalStatus() {}
@@ -70,77 +70,6 @@ public final class RefusalStatus {
 
     public static Status databaseUnreadable(@Nullable String reason) {
         return unknown("reading the database: " + reason);
-    }
-
-    private static Code codeOf(Refusal why) {
-        return switch (why) {
-            case EMPTY_KEY,
-                    KEY_NOT_FOUND,
-                    VALUE_PROVIDED,
-                    LEASE_PROVIDED,
-                    TOO_MANY_OPERATIONS,
-                    DUPLICATE_KEY,
-                    INVALID_SORT_OPTION,
-                    REQUEST_TOO_LARGE,
-                    INVALID_CLIENT_API_VERSION,
-                    USER_EMPTY,
-                    ROLE_EMPTY,
-                    PERMISSION_NOT_GIVEN,
-                    AUTHENTICATION_FAILED,
-                    INVALID_AUTH_MANAGEMENT,
-                    AUTH_OLD_REVISION,
-                    WRONG_DOWNGRADE_VERSION_FORMAT,
-                    INVALID_DOWNGRADE_TARGET,
-                    MEMBER_BAD_URLS -> Code.INVALID_ARGUMENT;
-            case COMPACTED, FUTURE_REVISION, LEASE_TTL_TOO_LARGE -> Code.OUT_OF_RANGE;
-            case NO_SPACE, ANSWER_TOO_LONG, NO_SORT_MEMORY -> Code.RESOURCE_EXHAUSTED;
-            case CORRUPT -> Code.DATA_LOSS;
-            case LEASE_NOT_FOUND, MEMBER_NOT_FOUND -> Code.NOT_FOUND;
-            case LEASE_EXISTS,
-                    NOT_LEADER,
-                    ROOT_USER_MISSING,
-                    ROOT_ROLE_MISSING,
-                    USER_EXISTS,
-                    USER_NOT_FOUND,
-                    ROLE_EXISTS,
-                    ROLE_NOT_FOUND,
-                    ROLE_NOT_GRANTED,
-                    PERMISSION_NOT_GRANTED,
-                    AUTH_NOT_ENABLED,
-                    BAD_LEADER_TRANSFEREE,
-                    CLUSTER_VERSION_UNAVAILABLE,
-                    DOWNGRADE_IN_PROCESS,
-                    MEMBER_EXISTS,
-                    PEER_URL_EXISTS,
-                    MEMBER_NOT_LEARNER,
-                    TOO_MANY_LEARNERS,
-                    LEARNER_NOT_READY,
-                    NOT_SUPPORTED_FOR_LEARNER -> Code.FAILED_PRECONDITION;
-            case DEADLINE_EXCEEDED -> Code.DEADLINE_EXCEEDED;
-            case CANCELED -> Code.CANCELLED;
-            case PERMISSION_DENIED -> Code.PERMISSION_DENIED;
-            case INVALID_AUTH_TOKEN -> Code.UNAUTHENTICATED;
-            // the latter as for any error to which etcd gives no code
-            default -> mayPass(why) ? Code.UNAVAILABLE : Code.UNKNOWN;
-        };
-    }
-
-    /** Whether another attempt, perhaps on another member, may succeed. */
-    private static boolean mayPass(Refusal why) {
-        return switch (why) {
-            case NO_LEADER,
-                    DISK_STALLED,
-                    WAITING,
-                    DAMAGED,
-                    LEADER_CHANGED,
-                    STOPPED,
-                    TIMEOUT,
-                    TIMEOUT_LEADER_FAIL,
-                    TIMEOUT_CONNECTION_LOST,
-                    TIMEOUT_WAIT_APPLIED,
-                    UNHEALTHY -> true;
-            default -> false;
-        };
     }
 
     /** The status etcd uses for errors that have no code of their own. */
