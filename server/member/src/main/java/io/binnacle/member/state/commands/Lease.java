@@ -115,18 +115,14 @@ public final class Lease {
         return () -> {};
     }
 
-    private void forget(Runnable listener) {
-        synchronized (this) {
-            if (endListeners == null) return;
-            endListeners.remove(listener);
-            if (endListeners.isEmpty()) endListeners = null;
-        }
+    private synchronized void forget(Runnable listener) {
+        if (endListeners == null) return;
+        endListeners.remove(listener);
+        if (endListeners.isEmpty()) endListeners = null;
     }
 
-    int endListeners() {
-        synchronized (this) {
-            return endListeners == null ? 0 : endListeners.size();
-        }
+    synchronized int endListeners() {
+        return endListeners == null ? 0 : endListeners.size();
     }
 
     long dueNanos() {
@@ -138,54 +134,44 @@ public final class Lease {
     }
 
     /** Starts its clock under this leader. */
-    void start(long untilNanos) {
-        synchronized (this) {
-            renewed = false;
-            expired = false;
-            expiryNanos = untilNanos;
-        }
+    synchronized void start(long untilNanos) {
+        renewed = false;
+        expired = false;
+        expiryNanos = untilNanos;
     }
 
     /** Whether it has expired under this leader. From then on, no renewal succeeds. */
-    boolean expire(long nowNanos) {
-        synchronized (this) {
-            expired |= expiryNanos <= nowNanos;
-            return expired;
-        }
+    synchronized boolean expire(long nowNanos) {
+        expired |= expiryNanos <= nowNanos;
+        return expired;
     }
 
     /**
      * Moves its expiry, and returns whether it did. It does not if it has expired, or if its clock is stopped, since a
      * hand-over may have passed on the earlier time.
      */
-    boolean renew(long nowNanos, long untilNanos) {
-        synchronized (this) {
-            if (expiryNanos == NEVER || expire(nowNanos)) return false;
-            // Of two renewals, the one that has read the clock first may come second.
-            if (!renewed || untilNanos > expiryNanos) expiryNanos = untilNanos;
-            renewed = true;
-            return true;
-        }
+    synchronized boolean renew(long nowNanos, long untilNanos) {
+        if (expiryNanos == NEVER || expire(nowNanos)) return false;
+        // Of two renewals, the one that has read the clock first may come second.
+        if (!renewed || untilNanos > expiryNanos) expiryNanos = untilNanos;
+        renewed = true;
+        return true;
     }
 
     /** Stops its clock, and returns when it would have expired. */
-    long suspend() {
-        synchronized (this) {
-            long before = expiryNanos;
-            renewed = false;
-            expired = false;
-            expiryNanos = NEVER;
-            return before;
-        }
+    synchronized long suspend() {
+        long before = expiryNanos;
+        renewed = false;
+        expired = false;
+        expiryNanos = NEVER;
+        return before;
     }
 
     /** Lets it expire sooner, unless it was granted after this entry or has been renewed. Returns whether it did. */
-    boolean shorten(long untilNanos, long index) {
-        synchronized (this) {
-            if (renewed || knownAtIndex > index || untilNanos >= expiryNanos) return false;
-            expiryNanos = untilNanos;
-            return true;
-        }
+    synchronized boolean shorten(long untilNanos, long index) {
+        if (renewed || knownAtIndex > index || untilNanos >= expiryNanos) return false;
+        expiryNanos = untilNanos;
+        return true;
     }
 
     void checkpointedSeconds(long seconds) {
