@@ -7,7 +7,7 @@ import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.backend.Backend;
 import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -58,13 +58,8 @@ public final class Alarms {
         }
     }
 
-    private record Id(int type, long member) implements Comparable<Id> {
-        @Override
-        public int compareTo(Id other) {
-            int byType = Integer.compare(type, other.type);
-            return byType != 0 ? byType : Long.compareUnsigned(member, other.member);
-        }
-    }
+    private static final Comparator<AlarmMember> ORDER = Comparator.comparingInt(AlarmMember::getAlarmValue)
+            .thenComparing(AlarmMember::getMemberID, Long::compareUnsigned);
 
     /** The body of an entry that raises or clears a member's alarm. */
     public static Bytes request(AlarmAction action, AlarmType type, long member) {
@@ -78,7 +73,7 @@ public final class Alarms {
 
     private final Backend backend;
     private final MemberCounts counts;
-    private final TreeMap<Id, AlarmMember> raised = new TreeMap<>();
+    private final TreeMap<AlarmMember, AlarmMember> raised = new TreeMap<>(ORDER);
     private volatile Active active = Active.NONE;
 
     private Alarms(Backend backend, MemberCounts counts) {
@@ -91,7 +86,7 @@ public final class Alarms {
         Alarms alarms = new Alarms(backend, counts);
         for (Bytes key : Records.all(backend, Bucket.ALARM).keySet()) {
             AlarmMember member = Records.parse("alarm", key, key, AlarmMember.parser());
-            alarms.raised.put(idOf(member), member);
+            alarms.raised.put(member, member);
         }
         alarms.publish();
         return alarms;
@@ -102,11 +97,9 @@ public final class Alarms {
     }
 
     /** Raises an alarm, unless it is already raised. The type must not be NONE. */
-    AlarmMember activate(long member, int type) {
-        AlarmMember alarm =
-                AlarmMember.newBuilder().setMemberID(member).setAlarmValue(type).build();
-        counts.alarmed(type, member, 1); // counts repeats too, like etcd's metric
-        if (raised.putIfAbsent(idOf(alarm), alarm) == null) {
+    AlarmMember activate(AlarmMember alarm) {
+        counts.alarmed(alarm.getAlarmValue(), alarm.getMemberID(), 1); // counts repeats too, like etcd's metric
+        if (raised.putIfAbsent(alarm, alarm) == null) {
             backend.put(Bucket.ALARM, Bytes.of(alarm.toByteArray()), Bytes.EMPTY);
             publish();
         }
@@ -114,10 +107,10 @@ public final class Alarms {
     }
 
     /** Clears exactly this alarm; false if it is not raised. */
-    boolean deactivate(long member, int type) {
-        AlarmMember alarm = raised.remove(new Id(type, member));
+    boolean deactivate(AlarmMember named) {
+        AlarmMember alarm = raised.remove(named);
         if (alarm == null) return false;
-        counts.alarmed(type, member, -1);
+        counts.alarmed(alarm.getAlarmValue(), alarm.getMemberID(), -1);
         backend.delete(Bucket.ALARM, Bytes.of(alarm.toByteArray()));
         publish();
         return true;
@@ -125,15 +118,9 @@ public final class Alarms {
 
     /** The raised alarms of a type; of all types for NONE. */
     List<AlarmMember> of(int type) {
-        List<AlarmMember> found = new ArrayList<>();
-        raised.forEach((id, alarm) -> {
-            if (type == AlarmType.NONE_VALUE || id.type() == type) found.add(alarm);
-        });
-        return found;
-    }
-
-    private static Id idOf(AlarmMember alarm) {
-        return new Id(alarm.getAlarmValue(), alarm.getMemberID());
+        return raised.values().stream()
+                .filter(alarm -> type == AlarmType.NONE_VALUE || alarm.getAlarmValue() == type)
+                .toList();
     }
 
     private void publish() {

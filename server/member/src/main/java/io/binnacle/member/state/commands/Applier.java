@@ -16,6 +16,7 @@ import io.binnacle.api.kv.RaftRequest;
 import io.binnacle.api.kv.Txn;
 import io.binnacle.api.wire.ProtoFormatException;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.mvcc.CompactionAnswer;
 import io.binnacle.mvcc.CompactionJob;
 import io.binnacle.mvcc.EventBatch;
@@ -174,13 +175,13 @@ public final class Applier {
         Refusal refusal = alarms.active().refusal(true);
         if (refusal != null) return refused(refusal);
         boolean room = quota.admits(Quota.LEASE_BYTES);
-        Outcome outcome = switch (leases.grant(request.getID(), request.getTTL(), nowNanos)) {
-            case Leases.Grant.Granted(long ttl) ->
+        refusal = leases.grant(request.getID(), request.getTTL(), nowNanos);
+        if (refusal != null) return refused(refusal);
+        long ttl = Check.present(leases.find(request.getID())).ttlSeconds();
+        return afterWrite(
                 Outcome.of(
-                        LeaseGrantResponse.newBuilder().setID(request.getID()).setTTL(ttl));
-            case Leases.Grant.Denied(Refusal why) -> new Outcome.Refused(why);
-        };
-        return afterWrite(outcome, room);
+                        LeaseGrantResponse.newBuilder().setID(request.getID()).setTTL(ttl)),
+                room);
     }
 
     private Outcome leaseRevoke(long id, Identity who) {
@@ -211,17 +212,17 @@ public final class Applier {
     private Applied alarm(AlarmRequest request) {
         AlarmResponse.Builder response = AlarmResponse.newBuilder();
         int type = request.getAlarmValue();
+        AlarmMember named = AlarmMember.newBuilder()
+                .setMemberID(request.getMemberID())
+                .setAlarmValue(type)
+                .build();
         switch (request.getAction()) {
             case GET -> response.addAllAlarms(alarms.of(type));
             case ACTIVATE -> {
-                if (type != 0) response.addAlarms(alarms.activate(request.getMemberID(), type));
+                if (type != 0) response.addAlarms(alarms.activate(named));
             }
             case DEACTIVATE -> {
-                if (alarms.deactivate(request.getMemberID(), type)) {
-                    response.addAlarms(AlarmMember.newBuilder()
-                            .setMemberID(request.getMemberID())
-                            .setAlarmValue(type));
-                }
+                if (alarms.deactivate(named)) response.addAlarms(named);
             }
             case UNRECOGNIZED -> {
                 // crashes etcd on every replay; a no-op here
