@@ -7,6 +7,7 @@ import io.binnacle.raft.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ObjLongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Reads what {@link AppendEncoder} writes. */
 final class AppendDecoder implements StreamDecoder {
@@ -18,10 +19,8 @@ final class AppendDecoder implements StreamDecoder {
     private enum Part {
         FORM,
         COUNT,
-        ENTRY_LENGTH,
         ENTRY,
         COMMIT,
-        MESSAGE_LENGTH,
         MESSAGE
     }
 
@@ -32,7 +31,6 @@ final class AppendDecoder implements StreamDecoder {
     private final List<Entry> entries = new ArrayList<>();
     private Part part = Part.FORM;
     private int count; // entries in the frame
-    private int length; // of the next entry or message
     private long bytesLeft; // remaining size budget for the frame's entries
     private long term;
     private long index;
@@ -46,48 +44,35 @@ final class AppendDecoder implements StreamDecoder {
     @Override
     public void feed(Bytes bytes) throws BadFrame {
         gather.give(bytes);
-        boolean going = true;
-        while (going && (gather.more() || (length == 0 && (part == Part.ENTRY || part == Part.MESSAGE)))) {
-            going = step();
-        }
+        for (Bytes next = nextPart(); next != null; next = nextPart()) step(next);
     }
 
-    /** Consumes one part. Returns false if it is incomplete. */
-    private boolean step() throws BadFrame {
+    /** The bytes of the expected part; null while it is incomplete. */
+    private @Nullable Bytes nextPart() throws BadFrame {
+        return switch (part) {
+            case FORM -> gather.take(1);
+            case COUNT, COMMIT -> gather.take(Long.BYTES);
+            case ENTRY -> gather.takeSized(bytesLeft);
+            case MESSAGE -> gather.takeSized(MESSAGE_BYTES_MAX);
+        };
+    }
+
+    private void step(Bytes bytes) throws BadFrame {
         switch (part) {
-            case FORM -> part = form(gather.single());
+            case FORM -> part = form(bytes.at(0) & 0xff);
             case COUNT -> {
-                if (!gather.has(Long.BYTES)) return false;
-                count = MessageDecoder.bounded(gather.takeNumber(), ENTRIES_MAX);
+                count = Gather.bounded(bytes, ENTRIES_MAX);
                 bytesLeft = MESSAGE_BYTES_MAX;
-                part = count == 0 ? Part.COMMIT : Part.ENTRY_LENGTH;
-            }
-            case ENTRY_LENGTH -> {
-                if (!gather.has(Long.BYTES)) return false;
-                length = MessageDecoder.bounded(gather.takeNumber(), bytesLeft);
-                bytesLeft -= length;
-                part = Part.ENTRY;
+                part = count == 0 ? Part.COMMIT : Part.ENTRY;
             }
             case ENTRY -> {
-                if (!gather.has(length)) return false;
-                entries.add(RaftMessages.decodeEntry(gather.take(length)));
-                part = entries.size() < count ? Part.ENTRY_LENGTH : Part.COMMIT;
+                bytesLeft -= bytes.length();
+                entries.add(RaftMessages.decodeEntry(bytes));
+                if (entries.size() == count) part = Part.COMMIT;
             }
-            case COMMIT -> {
-                if (!gather.has(Long.BYTES)) return false;
-                appended(gather.takeNumber());
-            }
-            case MESSAGE_LENGTH -> {
-                if (!gather.has(Long.BYTES)) return false;
-                length = MessageDecoder.bounded(gather.takeNumber(), MESSAGE_BYTES_MAX);
-                part = Part.MESSAGE;
-            }
-            case MESSAGE -> {
-                if (!gather.has(length)) return false;
-                whole(gather.take(length));
-            }
+            case COMMIT -> appended(bytes.longAt(0));
+            case MESSAGE -> whole(bytes);
         }
-        return true;
     }
 
     private Part form(int form) throws BadFrame {
@@ -97,7 +82,7 @@ final class AppendDecoder implements StreamDecoder {
                 yield Part.FORM;
             }
             case AppendEncoder.ENTRIES -> Part.COUNT;
-            case AppendEncoder.WHOLE -> Part.MESSAGE_LENGTH;
+            case AppendEncoder.WHOLE -> Part.MESSAGE;
             default -> throw new BadFrame("failed to parse type " + form + " in msgappv2 stream");
         };
     }

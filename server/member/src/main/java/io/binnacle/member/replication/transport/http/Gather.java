@@ -2,6 +2,7 @@ package io.binnacle.member.replication.transport.http;
 
 import io.binnacle.base.Bytes;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Accumulates a requested number of bytes from chunks. Data within a single chunk is not copied, and memory grows with
@@ -13,6 +14,7 @@ final class Gather {
     private int at;
     private byte[] collected = Bytes.EMPTY.array();
     private int have;
+    private int size = -1; // of what takeSized waits for; negative until known
 
     /** Supplies the next chunk. The previous one must be fully consumed. */
     void give(Bytes next) {
@@ -20,20 +22,14 @@ final class Gather {
         at = 0;
     }
 
-    /** Whether the current chunk has bytes left. */
-    boolean more() {
-        return at < piece.length();
-    }
-
-    /** Reads one byte, 0 to 255, which must be available. */
-    int single() {
-        return piece.at(at++) & 0xff;
-    }
-
-    /** Whether this many bytes are available. If not, the rest of the chunk is buffered. */
-    boolean has(int wanted) {
+    /** Consumes this many bytes. If fewer have come, buffers the rest of the chunk and returns null. */
+    @Nullable
+    Bytes take(int wanted) {
         int left = piece.length() - at;
-        if (have == 0 && left >= wanted) return true;
+        if (have == 0 && left >= wanted) {
+            at += wanted;
+            return piece.slice(at - wanted, at);
+        }
         int taken = Math.min(wanted - have, left);
         if (collected.length < have + taken) {
             collected = Arrays.copyOf(collected, (int)
@@ -42,19 +38,31 @@ final class Gather {
         System.arraycopy(piece.array(), piece.offset() + at, collected, have, taken);
         at += taken;
         have += taken;
-        return have == wanted;
-    }
-
-    /** Consumes the bytes that {@link #has} just reported as available. */
-    Bytes take(int wanted) {
-        if (have == 0) {
-            at += wanted;
-            return piece.slice(at - wanted, at);
-        }
+        if (have < wanted) return null;
         Bytes whole = Bytes.of(collected, 0, wanted);
         collected = Bytes.EMPTY.array();
         have = 0;
         return whole;
+    }
+
+    /** Consumes {@code u64 length | bytes}, big-endian, and returns the bytes; null while they are incomplete. */
+    @Nullable
+    Bytes takeSized(long bytesMax) throws BadFrame {
+        if (size < 0) {
+            Bytes prefix = take(Long.BYTES);
+            if (prefix == null) return null;
+            size = bounded(prefix, bytesMax);
+        }
+        Bytes whole = take(size);
+        if (whole != null) size = -1;
+        return whole;
+    }
+
+    /** Reads eight bytes as a big-endian number that must not exceed {@code most}. */
+    static int bounded(Bytes number, long most) throws BadFrame {
+        long value = number.longAt(0);
+        if (value < 0 || value > most) throw new BadFrame("rafthttp: error limit exceeded");
+        return (int) value;
     }
 
     /** Consumes the rest of the current chunk. */
@@ -62,10 +70,5 @@ final class Gather {
         int from = at;
         at = piece.length();
         return piece.slice(from, at);
-    }
-
-    /** Consumes the eight bytes that {@link #has} just reported as available, as a big-endian number. */
-    long takeNumber() {
-        return take(Long.BYTES).longAt(0);
     }
 }

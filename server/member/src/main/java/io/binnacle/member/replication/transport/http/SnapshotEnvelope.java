@@ -15,7 +15,7 @@ final class SnapshotEnvelope {
     private static final long MESSAGE_BYTES_MAX = 64L << 20;
 
     private final Gather gather = new Gather();
-    private int length = -1;
+    private int length;
     private @Nullable Message message;
 
     /** Encodes the envelope for a message. */
@@ -35,12 +35,10 @@ final class SnapshotEnvelope {
     Bytes feed(Bytes bytes) throws BadFrame {
         if (message != null) return bytes;
         gather.give(bytes);
-        if (length < 0) {
-            if (!gather.has(Long.BYTES)) return null;
-            length = MessageDecoder.bounded(gather.takeNumber(), MESSAGE_BYTES_MAX);
-        }
-        if (!gather.has(length)) return null;
-        Message decoded = RaftMessages.decode(gather.take(length));
+        Bytes encoded = gather.takeSized(MESSAGE_BYTES_MAX);
+        if (encoded == null) return null;
+        length = encoded.length();
+        Message decoded = RaftMessages.decode(encoded);
         if (decoded == null) throw new BadFrame("unknown message type");
         message = decoded;
         return gather.rest();
@@ -52,7 +50,7 @@ final class SnapshotEnvelope {
         return message;
     }
 
-    /** The message size in bytes, once known. */
+    /** The message size in bytes, once it is complete. */
     int messageBytes() {
         return length;
     }
