@@ -218,16 +218,15 @@ final class PeerLink {
         return around.http().open(loop, target, method, path, headers, length, limits().connectNanos(), receiver);
     }
 
-    /** Begins a post, which the peer answers with 204 or an error message. One that has failed may have arrived. */
-    HttpClientCall post(
-            HttpTarget target, String path, String type, long length, Runnable taken, Consumer<String> failed) {
-        return open(target, "POST", path, self().postHeaders(type), length, new AnswerCollector(answer -> {
+    /** Takes the answer to a post: 204 or an error message. One that has failed may have arrived. */
+    AnswerCollector answerToPost(HttpTarget target, String path, Runnable taken, Consumer<String> failed) {
+        return new AnswerCollector(answer -> {
             switch (answer) {
                 case PeerAnswer.Answered response when response.status() == 204 -> taken.run();
                 case PeerAnswer.Answered response -> failed.accept(refusal(target, path, response));
                 case PeerAnswer.Failed(String why) -> failed.accept(why);
             }
-        }));
+        });
     }
 
     /** Adds the ids of both ends to a log line. */

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Small requests to other members: versions, members, hashes and leases. Thread-safe. */
 public final class PeerRequests {
@@ -71,7 +70,7 @@ public final class PeerRequests {
             String url = request.untried.remove();
             HttpTarget target = UrlChoice.targetOf(url);
             if (target != null) {
-                new Attempt(request).open(target, left / (request.untried.size() + 1));
+                attempt(request, target, left / (request.untried.size() + 1));
                 return;
             }
             failure = "unsupported URL " + url;
@@ -79,42 +78,18 @@ public final class PeerRequests {
         request.then.accept(new PeerAnswer.Failed(failure));
     }
 
-    /** One attempt against one URL. */
-    private final class Attempt {
-        private final Request request;
-        private @Nullable HttpClientCall call;
-        private Loop.@Nullable Timer timer;
-        private boolean over;
-
-        Attempt(Request request) {
-            this.request = request;
-        }
-
-        void open(HttpTarget target, long nanos) {
-            var collector = new AnswerCollector(ANSWER_BYTES_MAX, () -> breakOff("response too large"), this::ended);
-            long length = request.body.length();
-            HttpClientCall opened = http.open(
-                    request.loop, target, request.method, request.path, request.headers, length, nanos, collector);
-            call = opened;
-            opened.write(request.body);
-            opened.endBody();
-            timer = request.loop.schedule(() -> breakOff("context deadline exceeded"), nanos);
-        }
-
-        private void breakOff(String why) {
-            if (over) return;
-            if (call != null) call.abort();
-            ended(new PeerAnswer.Failed(why));
-        }
-
-        private void ended(PeerAnswer answer) {
-            over = true;
-            if (timer != null) timer.cancel();
+    /** Tries one URL. */
+    private void attempt(Request request, HttpTarget target, long nanos) {
+        var collector = new AnswerCollector(ANSWER_BYTES_MAX, false, answer -> {
             if (answer instanceof PeerAnswer.Failed(String why)) {
                 tryNext(request, why);
             } else {
                 request.then.accept(answer);
             }
-        }
+        });
+        long length = request.body.length();
+        HttpClientCall call = http.open(
+                request.loop, target, request.method, request.path, request.headers, length, nanos, collector);
+        collector.send(call, request.body, request.loop, nanos, "context deadline exceeded");
     }
 }

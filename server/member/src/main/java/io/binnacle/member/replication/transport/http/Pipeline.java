@@ -5,14 +5,13 @@ import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
 import io.binnacle.rpc.HttpClientCall;
 import io.binnacle.rpc.HttpTarget;
-import io.binnacle.rpc.Loop;
+import io.binnacle.rpc.Metadata;
 import java.util.HashSet;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jctools.queues.varhandle.SpscVarHandleArrayQueue;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,7 +69,7 @@ final class Pipeline {
 
     void stop() {
         stopped = true;
-        for (Post post : posts) post.abort();
+        for (Post post : posts) post.answer.abort();
         posts.clear();
         link.withIds(LOG.atInfo()).log("stopped HTTP pipelining with remote peer");
     }
@@ -80,35 +79,21 @@ final class Pipeline {
         private final Message message;
         private final HttpTarget target;
         private final Bytes body;
-        private @Nullable HttpClientCall call;
-        private Loop.@Nullable Timer timer;
+        private final AnswerCollector answer;
 
         Post(Message message, HttpTarget target) {
             this.message = message;
             this.target = target;
             body = RaftMessages.toWire(message).encoded();
+            answer = link.answerToPost(target, PATH, this::taken, this::failed);
         }
 
         void open() {
             posts.add(this);
-            HttpClientCall opened =
-                    link.post(target, PATH, "application/protobuf", body.length(), this::taken, this::failed);
-            call = opened;
-            opened.write(body);
-            opened.endBody();
-            timer = link.loop()
-                    .schedule(
-                            () -> {
-                                if (!posts.contains(this)) return;
-                                opened.abort();
-                                failed("i/o timeout");
-                            },
-                            link.limits().connectNanos() + link.limits().postNanos());
-        }
-
-        void abort() {
-            if (timer != null) timer.cancel();
-            if (call != null) call.abort();
+            Metadata headers = link.self().postHeaders("application/protobuf");
+            HttpClientCall call = link.open(target, "POST", PATH, headers, body.length(), answer);
+            long nanos = link.limits().connectNanos() + link.limits().postNanos();
+            answer.send(call, body, link.loop(), nanos, "i/o timeout");
         }
 
         private void taken() {
@@ -127,7 +112,6 @@ final class Pipeline {
         }
 
         private void over() {
-            if (timer != null) timer.cancel();
             if (posts.remove(this) && message.type() == MessageType.PROP) proposals.decrementAndGet();
             turn();
         }

@@ -72,7 +72,9 @@ final class SnapshotPost {
         link.events().snapshotSending(link.id());
         earliestNanos = begunNanos;
         progressNanos = begunNanos;
-        HttpClientCall opened = link.post(target, PATH, "application/octet-stream", -1, this::taken, this::failed);
+        AnswerCollector answer = link.answerToPost(target, PATH, this::taken, this::failed);
+        HttpClientCall opened =
+                link.open(target, "POST", PATH, link.self().postHeaders("application/octet-stream"), -1, answer);
         call = opened;
         opened.onWritable(this::pump);
         opened.write(SnapshotEnvelope.of(message));
