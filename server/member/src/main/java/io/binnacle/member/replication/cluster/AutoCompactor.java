@@ -22,7 +22,7 @@ import org.slf4j.spi.LoggingEventBuilder;
  * compacts to the oldest sample, which is one period old: first after one period, then every period or hour. Revision
  * mode checks every five minutes.
  */
-public final class AutoCompactor extends Duty {
+public abstract class AutoCompactor extends Duty {
 
     private static final Logger LOG = LoggerFactory.getLogger(AutoCompactor.class);
     private static final long INTERVAL_NANOS_MAX = TimeUnit.HOURS.toNanos(1);
@@ -33,157 +33,124 @@ public final class AutoCompactor extends Duty {
     /** Maximum samples kept: 11 years of 6-minute steps. */
     private static final int NOTES_MAX = 1_000_000;
 
-    /** Alternates between waiting and checking whether a compaction is due. */
-    private interface Schedule {
-        /** Called with the current revision when a wait begins. */
-        default void begun(long revision) {}
+    final long stepNanos;
+    // Of the last compaction that succeeded.
+    long lastNanos;
+    long lastRevision;
 
-        long stepNanos();
+    // The mode's name in log lines, and the name and value of their retention field.
+    private final String mode;
+    private final String keptField;
+    private final Object kept;
 
-        /** The revision to compact now, 0 for none; the store is at {@code revision}. */
-        long due(long nowNanos, long revision);
-
-        /** Called after a successful compaction. */
-        void compacted(long nowNanos, long revision);
-    }
-
-    /** The mode's name in log lines, and the name and value of their retention field. */
-    private record Wording(String mode, String keptField, Object kept) {}
-
-    private final Schedule schedule;
-    private final Wording wording;
-
-    private AutoCompactor(LocalMember member, Schedule schedule, Wording wording) {
-        super("auto-compactor", member, schedule.stepNanos());
-        this.schedule = schedule;
-        this.wording = wording;
-        sample();
+    private AutoCompactor(LocalMember member, long stepNanos, String mode, String keptField, Object kept) {
+        super("auto-compactor", member, stepNanos);
+        this.stepNanos = stepNanos;
+        this.mode = mode;
+        this.keptField = keptField;
+        this.kept = kept;
+        this.lastNanos = member.clock().nanoTime();
     }
 
     /** The core agent for a policy; none if it is {@link CompactionPolicy.Off}. */
     public static Optional<Agent> duty(LocalMember member, CompactionPolicy policy) {
         return switch (policy) {
             case CompactionPolicy.Off() -> Optional.empty();
-            case CompactionPolicy.Periodic(long nanos) -> {
-                Wording wording = new Wording("periodic", "compact-period", GoDuration.format(nanos));
-                yield Optional.of(new AutoCompactor(
-                        member, new Periods(nanos, member.clock().nanoTime()), wording));
-            }
-            case CompactionPolicy.Revisions(long count) -> {
-                Wording wording = new Wording("revision", "revision-compaction-retention", count);
-                yield Optional.of(new AutoCompactor(member, new Revisions(count), wording));
-            }
+            case CompactionPolicy.Periodic(long nanos) -> Optional.of(new Periods(member, nanos));
+            case CompactionPolicy.Revisions(long count) -> Optional.of(new Revisions(member, count));
         };
     }
+
+    /** The revision to compact now; 0 for none. */
+    abstract long due(long nowNanos);
+
+    /** Called when a wait begins. A follower takes samples too, so that it can go on as the next leader. */
+    void sample() {}
 
     @Override
     protected void round() {
         long began = member.clock().nanoTime();
-        long revision = leads() ? schedule.due(began, member.published().kv().revision()) : 0;
+        long revision = leads() ? due(began) : 0;
         if (revision == 0) {
             sample();
             return;
         }
-        line(LOG.atInfo(), revision).log("starting auto " + wording.mode() + " compaction");
+        line(LOG.atInfo(), revision).log("starting auto " + mode + " compaction");
         Consumer<Outcome> finished = await(outcome -> {
             finish(revision, began, outcome);
             sample();
-            repeatIn(schedule.stepNanos());
+            repeatIn(stepNanos);
         });
         propose(Kind.COMPACTION, new Compaction(revision, false).encoded(), finished);
-    }
-
-    /** A follower takes samples too, so that it can go on as the next leader. */
-    private void sample() {
-        schedule.begun(member.published().kv().revision());
     }
 
     private void finish(long revision, long beganNanos, Outcome outcome) {
         if (outcome instanceof Outcome.Refused(Refusal why) && why != Refusal.COMPACTED) {
             line(LOG.atWarn(), revision)
-                    .addKeyValue("retry-interval", GoDuration.format(schedule.stepNanos()))
+                    .addKeyValue("retry-interval", GoDuration.format(stepNanos))
                     .addKeyValue("error", why.text())
-                    .log("failed auto " + wording.mode() + " compaction");
+                    .log("failed auto " + mode + " compaction");
             return;
         }
         long now = member.clock().nanoTime();
-        schedule.compacted(now, revision);
+        lastNanos = now;
+        lastRevision = revision;
         line(LOG.atInfo(), revision)
                 .addKeyValue("took", GoDuration.format(now - beganNanos))
-                .log("completed auto " + wording.mode() + " compaction");
+                .log("completed auto " + mode + " compaction");
     }
 
     private LoggingEventBuilder line(LoggingEventBuilder level, long revision) {
-        return level.addKeyValue("revision", revision).addKeyValue(wording.keptField(), wording.kept());
+        return level.addKeyValue("revision", revision).addKeyValue(keptField, kept);
     }
 
     /** Retains one period of history. */
-    private static final class Periods implements Schedule {
+    private static final class Periods extends AutoCompactor {
         private final long intervalNanos;
-        private final long stepNanos;
         private final int notesMax;
         private final ArrayDeque<Long> notes = new ArrayDeque<>();
         private long waitNanos;
-        private long lastNanos;
-        private long lastRevision;
 
-        Periods(long periodNanos, long nowNanos) {
+        Periods(LocalMember member, long periodNanos) {
+            super(member, stepOf(periodNanos), "periodic", "compact-period", GoDuration.format(periodNanos));
             this.intervalNanos = Math.min(periodNanos, INTERVAL_NANOS_MAX);
-            this.stepNanos = Math.max(STEP_NANOS_MIN, intervalNanos / STEPS);
             this.notesMax = (int) Math.clamp(periodNanos / stepNanos + 1, 1L, NOTES_MAX);
             this.waitNanos = periodNanos;
-            this.lastNanos = nowNanos;
+            sample();
+        }
+
+        private static long stepOf(long periodNanos) {
+            return Math.max(STEP_NANOS_MIN, Math.min(periodNanos, INTERVAL_NANOS_MAX) / STEPS);
         }
 
         @Override
-        public void begun(long revision) {
-            notes.add(revision);
+        void sample() {
+            notes.add(member.published().kv().revision());
             if (notes.size() > notesMax) notes.remove();
         }
 
         @Override
-        public long stepNanos() {
-            return stepNanos;
-        }
-
-        @Override
-        public long due(long nowNanos, long revision) {
+        long due(long nowNanos) {
             long oldest = notes.element();
             if (nowNanos - lastNanos < waitNanos || oldest == lastRevision) return 0;
             waitNanos = intervalNanos;
             return oldest;
         }
-
-        @Override
-        public void compacted(long nowNanos, long revision) {
-            lastNanos = nowNanos;
-            lastRevision = revision;
-        }
     }
 
     /** Retains a fixed number of revisions. */
-    private static final class Revisions implements Schedule {
+    private static final class Revisions extends AutoCompactor {
         private final long count;
-        private long lastRevision;
 
-        Revisions(long count) {
+        Revisions(LocalMember member, long count) {
+            super(member, REVISIONS_STEP_NANOS, "revision", "revision-compaction-retention", count);
             this.count = count;
         }
 
         @Override
-        public long stepNanos() {
-            return REVISIONS_STEP_NANOS;
-        }
-
-        @Override
-        public long due(long nowNanos, long revision) {
-            long due = revision - count;
+        long due(long nowNanos) {
+            long due = member.published().kv().revision() - count;
             return due <= 0 || due == lastRevision ? 0 : due;
-        }
-
-        @Override
-        public void compacted(long nowNanos, long revision) {
-            lastRevision = revision;
         }
     }
 }
