@@ -29,17 +29,19 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Observes a member's space for {@link SpaceRules}, and carries out what they decide. */
 public final class SpacePilot extends Duty {
 
+    private static final Logger LOG = LoggerFactory.getLogger(SpacePilot.class);
     private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int REPORTED_MAX = 20;
 
     private final SpaceGuard guard;
     private final Watermarks marks;
     private final Surveys surveys;
-    private final MemoryLog memory = new MemoryLog();
     private final UsageTrend trend = new UsageTrend();
     private final HeldFor wasteful = new HeldFor();
     private final HeldFor eased = new HeldFor();
@@ -53,6 +55,8 @@ public final class SpacePilot extends Duty {
     private Survey base = Survey.NONE;
     /** Whether this round has a new survey. */
     private boolean fresh;
+
+    private boolean memoryFull;
 
     /** What the last defragmentation left free. Written by the committer. */
     private volatile long leftBytes;
@@ -95,7 +99,19 @@ public final class SpacePilot extends Duty {
         if (fresh) guard.judged(surveys.last().wantedBytes());
         fresh = false;
         report();
-        memory.observe(MemoryUse.of(member.published()));
+        logMemory(MemoryUse.of(member.published()));
+    }
+
+    /** Logs when the memory becomes full, and when it has room again. */
+    private void logMemory(MemoryUse use) {
+        if (use.isFull() == memoryFull) return;
+        memoryFull = use.isFull();
+        (memoryFull ? LOG.atWarn().addKeyValue("remedy", use.advice()) : LOG.atInfo())
+                .addKeyValue("index-bytes", use.indexBytes())
+                .addKeyValue("lease-bytes", use.leaseBytes())
+                .addKeyValue("admin-bytes", use.adminBytes())
+                .addKeyValue("max-bytes", use.maxBytes())
+                .log(memoryFull ? "memory is full; refusing puts and leases" : "memory has room again");
     }
 
     private void surveyed(Survey result) {
