@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Runs an agent on its own thread. The thread loops while there is work, spins a bounded number of times, then parks
- * until woken or until the agent's deadline. Anything the agent throws stops the thread and goes to the fatal handler.
- * {@link Agent#onClose()} is always called on the thread.
+ * Runs an agent on its own thread. The thread loops while there is work, then parks until woken or until the agent's
+ * deadline. Anything the agent throws stops the thread and goes to the fatal handler. {@link Agent#onClose()} is always
+ * called on the thread.
  */
 public final class AgentThread implements Waker, AutoCloseable {
 
@@ -31,21 +31,15 @@ public final class AgentThread implements Waker, AutoCloseable {
     private final Agent agent;
     private final Clock clock;
     private final FatalHandler fatalHandler;
-    private final int spins;
     private final Thread thread;
     private final AtomicInteger state = new AtomicInteger(RUNNING);
     private volatile boolean stopping;
 
-    /**
-     * Creates the thread; {@link #start()} starts it.
-     *
-     * @param spins how many times the idle thread polls for a wake-up before parking; 0 on machines with few cores
-     */
-    public AgentThread(Agent agent, Clock clock, FatalHandler fatalHandler, int spins) {
+    /** Creates the thread; {@link #start()} starts it. */
+    public AgentThread(Agent agent, Clock clock, FatalHandler fatalHandler) {
         this.agent = agent;
         this.clock = clock;
         this.fatalHandler = fatalHandler;
-        this.spins = spins;
         this.thread = Thread.ofPlatform().name(agent.name()).unstarted(this::run);
     }
 
@@ -92,10 +86,6 @@ public final class AgentThread implements Waker, AutoCloseable {
     }
 
     private void idle() {
-        for (int spin = 0; spin < spins; spin++) {
-            if (state.get() == WOKEN) return;
-            Thread.onSpinWait();
-        }
         long deadline = agent.nextDeadlineNanos();
         if (!state.compareAndSet(RUNNING, PARKED)) return;
         while (state.get() == PARKED && !stopping) {

@@ -42,7 +42,7 @@ class AgentThreadRaceTest {
         Interleavings.explore(300, () -> {
             Worker worker = new Worker();
             List<Throwable> fatal = new ArrayList<>();
-            AgentThread thread = new AgentThread(worker, new SystemClock(), (agent, why) -> fatal.add(why), 1);
+            AgentThread thread = new AgentThread(worker, new SystemClock(), (agent, why) -> fatal.add(why));
             Interleavings.Step waker = () -> {
                 thread.start();
                 for (int piece = 0; piece < 2; piece++) {

@@ -17,8 +17,8 @@ class AgentThreadTest {
     private final Clock clock = new SystemClock();
     private final AtomicReference<Throwable> fatal = new AtomicReference<>();
 
-    private AgentThread start(Agent agent, int spins) {
-        return new AgentThread(agent, clock, (unused, why) -> fatal.set(why), spins).start();
+    private AgentThread start(Agent agent) {
+        return new AgentThread(agent, clock, (unused, why) -> fatal.set(why)).start();
     }
 
     @Test
@@ -30,7 +30,7 @@ class AgentThreadTest {
             next.countDown();
             return 1;
         });
-        try (AgentThread thread = start(agent, 20)) {
+        try (AgentThread thread = start(agent)) {
             for (int round = 0; round < 20_000; round++) {
                 CountDownLatch done = new CountDownLatch(1);
                 queue.add(done);
@@ -53,7 +53,7 @@ class AgentThreadTest {
             turns.countDown();
             return 1;
         });
-        AgentThread thread = start(agent, 0);
+        AgentThread thread = start(agent);
         try (thread) {
             assertThat(turns.await(30, TimeUnit.SECONDS)).isTrue();
         }
@@ -79,7 +79,7 @@ class AgentThreadTest {
             }
         };
         AgentGroup group = new AgentGroup("group", List.of(failing));
-        try (AgentThread thread = start(group, 0)) {
+        try (AgentThread thread = start(group)) {
             assertThat(closed.await(30, TimeUnit.SECONDS)).isTrue();
             assertThat(fatal.get()).hasMessage("broken");
             thread.wake();
@@ -90,14 +90,12 @@ class AgentThreadTest {
     void anAgentThatDoesNotEndItsTurnKeepsNoOtherFromEnding() throws Exception {
         CountDownLatch inTurn = new CountDownLatch(1);
         CountDownLatch goOn = new CountDownLatch(1);
-        AgentThread hangs = start(
-                agent(() -> {
-                    inTurn.countDown();
-                    goOn.await();
-                    return 0;
-                }),
-                0);
-        AgentThread other = start(agent(() -> 0), 0);
+        AgentThread hangs = start(agent(() -> {
+            inTurn.countDown();
+            goOn.await();
+            return 0;
+        }));
+        AgentThread other = start(agent(() -> 0));
         inTurn.await();
 
         assertThat(AgentThread.end(List.of(hangs, other), TimeUnit.SECONDS.toNanos(1)))

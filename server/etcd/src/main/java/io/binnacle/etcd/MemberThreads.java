@@ -70,14 +70,10 @@ final class MemberThreads {
             Agent agent = agents.size() == 1
                     ? agents.getFirst()
                     : new AgentGroup(kind.name().toLowerCase(Locale.ROOT), agents);
-            AgentThread thread = new AgentThread(
-                    machine.agent(agent),
-                    machine.clock(),
-                    (failedAgent, why) -> {
-                        if (kind == MemberThread.CORE) coreFailed = true;
-                        failed(why, failedAgent.name());
-                    },
-                    0);
+            AgentThread thread = new AgentThread(machine.agent(agent), machine.clock(), (failedAgent, why) -> {
+                if (kind == MemberThread.CORE) coreFailed = true;
+                failed(why, failedAgent.name());
+            });
             waker.target(thread);
             threads.add(kind == MemberThread.WATCH ? 0 : threads.size(), thread); // the reader is the first to stop
         });

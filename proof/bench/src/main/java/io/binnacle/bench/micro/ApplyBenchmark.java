@@ -75,7 +75,7 @@ public class ApplyBenchmark {
         directory = Files.createTempDirectory("bench-apply");
         BackendConfig config = BackendConfig.defaults(this::wakeCommitter, () -> {}, ApplyBenchmark::fail);
         backend = BoltBackend.open(new SystemDisk(), directory.resolve("db"), config, new SystemClock(), () -> {});
-        committer = new AgentThread(backend.committer(), new SystemClock(), (_, failure) -> fail(failure), 0);
+        committer = new AgentThread(backend.committer(), new SystemClock(), (_, failure) -> fail(failure));
         committer.start();
         store = MvccStore.restore(backend, MvccConfig.DEFAULT, (_, _) -> {});
         executor = new KvExecutor(store, new NoLeases());

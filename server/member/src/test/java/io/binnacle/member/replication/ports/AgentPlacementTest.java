@@ -118,7 +118,7 @@ class AgentPlacementTest {
                 member.database().backend().committer(),
                 new AgentGroup("log", member.agents().log()),
                 new AgentGroup("core", member.agents().core()));
-        for (Agent agent : agents) threads.add(new AgentThread(agent, clock, (unused, why) -> failures.add(why), 0));
+        for (Agent agent : agents) threads.add(new AgentThread(agent, clock, (unused, why) -> failures.add(why)));
         threads.forEach(AgentThread::start);
         try {
             member.publish();
