@@ -274,7 +274,7 @@ public final class MemoryStorage {
     public @Nullable Snapshot createSnapshot(long index, ConfState confState, @Nullable Bytes data) {
         if (index <= snapshot.index()) return null;
         Check.that(index <= lastIndex(), "snapshot %d is out of bound lastindex(%d)", index, lastIndex());
-        snapshot = new Snapshot(new SnapshotMeta(confState, index, term(index)), data);
+        snapshot = new Snapshot(confState, index, term(index), data);
         return snapshot;
     }
 

@@ -14,7 +14,6 @@ import io.binnacle.member.replication.transport.SnapshotSource;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
 import io.binnacle.raft.Snapshot;
-import io.binnacle.raft.SnapshotMeta;
 import io.binnacle.raft.SnapshotStage;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.core.RaftNode;
@@ -180,14 +179,14 @@ class PendingSnapshotTest {
         script.core.putAll(leader, 100, "v");
         script.run(SECOND);
         RaftNode sender = raft(leader);
-        var named = new SnapshotMeta(sender.confState(), sender.applied(), sender.term());
         Bytes document = StartState.document(script.member(leader).membership());
+        var named = new Snapshot(sender.confState(), sender.applied(), sender.term(), document);
         script.core.change(leader, ConfChangeType.REMOVE_NODE, 4, null);
         script.core.change(leader, ConfChangeType.ADD_LEARNER_NODE, 5, CoreCalls.learner(5, 5));
         receiveDatabase(behind, named.index());
 
         RaftNode receiver = raft(behind);
-        receiver.step(Message.install(receiver.id(), sender.id(), sender.term(), new Snapshot(named, document)));
+        receiver.step(Message.install(receiver.id(), sender.id(), sender.term(), named));
         script.member(behind).agents().wakeCore();
         script.until("it is installed", () -> receiver.snapshotStage() == SnapshotStage.INSTALLED);
 

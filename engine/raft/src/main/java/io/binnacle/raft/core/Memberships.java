@@ -65,7 +65,7 @@ record Memberships(Core core, Replication replication, Reads reads) {
             core.becomeFollower(core.term() + 1, NodeId.NONE);
             return false;
         }
-        ConfState members = snapshot.meta().confState();
+        ConfState members = snapshot.confState();
         if (!members.contains(core.id)) {
             core.warn(Core.hex(core.id) + " attempted to restore snapshot but it is not in the ConfState " + members
                     + "; should never happen");

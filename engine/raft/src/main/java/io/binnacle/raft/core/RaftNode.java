@@ -81,7 +81,7 @@ public final class RaftNode {
         CandidateRole candidate = new CandidateRole(core, elections, follower);
         stepper = new Stepper(core, elections, leaderRole, candidate, follower);
 
-        memberships.restore(storage.snapshot().meta().confState());
+        memberships.restore(storage.snapshot().confState());
         if (!storage.hardState().isEmpty()) core.load(storage.hardState());
         if (config.applied() > 0) {
             // Applied entries are committed, but the saved commit index may lag because advancing it does not force a

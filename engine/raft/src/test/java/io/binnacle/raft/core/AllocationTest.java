@@ -16,7 +16,6 @@ import io.binnacle.raft.RaftLimits;
 import io.binnacle.raft.RaftLogger;
 import io.binnacle.raft.RaftOptions;
 import io.binnacle.raft.Snapshot;
-import io.binnacle.raft.SnapshotMeta;
 import java.lang.management.ManagementFactory;
 import java.util.Collections;
 import java.util.List;
@@ -43,7 +42,7 @@ final class AllocationTest {
     private static long bytesPerEntry(int size) {
         MemoryStorage log = new MemoryStorage(2_000, 1 << 30, ScriptMember.NO_FETCH);
         List<Long> voters = LongStream.rangeClosed(1, size).boxed().toList();
-        log.applySnapshot(new Snapshot(new SnapshotMeta(ConfState.of(voters, List.of()), 2, 1), null));
+        log.applySnapshot(new Snapshot(ConfState.of(voters, List.of()), 2, 1, null));
         RaftConfig config = new RaftConfig(1, 2, 10, 1, RaftLimits.etcd(), RaftOptions.production(false));
         RaftNode node = new RaftNode(config, log, new SplittableRandom(1), RaftLogger.SILENT);
         node.campaign();

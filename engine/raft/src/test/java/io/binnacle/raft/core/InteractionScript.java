@@ -13,7 +13,6 @@ import io.binnacle.raft.RaftOptions;
 import io.binnacle.raft.ReadOnlyOption;
 import io.binnacle.raft.Ready;
 import io.binnacle.raft.Snapshot;
-import io.binnacle.raft.SnapshotMeta;
 import io.binnacle.raft.StepResult;
 import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.ConfChangeSingle;
@@ -91,9 +90,7 @@ final class InteractionScript {
         List<Long> voters = step.numbers("voters");
         List<Long> learners = step.numbers("learners");
         long index = Long.parseLong(step.value("index", "0"));
-        Snapshot start = index == 0
-                ? Snapshot.EMPTY
-                : new Snapshot(new SnapshotMeta(ConfState.of(voters, learners), index, 1), null);
+        Snapshot start = index == 0 ? Snapshot.EMPTY : new Snapshot(ConfState.of(voters, learners), index, 1, null);
         RaftLimits limits = new RaftLimits(
                 RaftLimits.UNLIMITED,
                 Long.parseLong(step.value("max-committed-size-per-ready", "" + RaftLimits.UNLIMITED)),

@@ -44,7 +44,7 @@ final class ScriptMember {
 
     void apply(EntrySlice entries) {
         for (Entry entry : entries) {
-            ConfState members = log.snapshot().meta().confState();
+            ConfState members = log.snapshot().confState();
             if (entry.changesMembership()) {
                 node.applyConfChange(MembershipChange.of(entry.type(), entry.data()));
                 members = node.confState();

@@ -13,7 +13,6 @@ import io.binnacle.raft.ReadOnlyOption;
 import io.binnacle.raft.ReadState;
 import io.binnacle.raft.Ready;
 import io.binnacle.raft.Snapshot;
-import io.binnacle.raft.SnapshotMeta;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -33,7 +32,7 @@ final class TestNet {
 
     TestNet(int size, RaftOptions options) {
         ConfState all = ConfState.of(LongStream.rangeClosed(1, size).boxed().toList(), List.of());
-        Snapshot start = new Snapshot(new SnapshotMeta(all, 2, 1), null);
+        Snapshot start = new Snapshot(all, 2, 1, null);
         RaftLimits limits = new RaftLimits(RaftLimits.UNLIMITED, RaftLimits.UNLIMITED, 1000, 256, RaftLimits.UNLIMITED);
         for (long id = 1; id <= size; id++) {
             members.add(new ScriptMember(new RaftConfig(id, 2, 10, 1, limits, options), start, RaftLogger.SILENT));

@@ -107,7 +107,7 @@ public final class Describe {
     }
 
     private static String snapshot(Snapshot snapshot) {
-        ConfState members = snapshot.meta().confState();
+        ConfState members = snapshot.confState();
         return "Index:" + snapshot.index() + " Term:" + snapshot.term() + " ConfState:Voters:" + ids(members.voters())
                 + " VotersOutgoing:" + ids(members.votersOutgoing()) + " Learners:" + ids(members.learners())
                 + " LearnersNext:" + ids(members.learnersNext()) + " AutoLeave:" + members.autoLeave();

@@ -19,7 +19,6 @@ import io.binnacle.raft.ReadState;
 import io.binnacle.raft.Ready;
 import io.binnacle.raft.Role;
 import io.binnacle.raft.Snapshot;
-import io.binnacle.raft.SnapshotMeta;
 import io.binnacle.raft.SnapshotStage;
 import io.binnacle.raft.StepResult;
 import io.binnacle.raft.confchange.MembershipChange;
@@ -70,7 +69,7 @@ final class Driver {
         state = laws.stateAt(disk.database());
         log = new MemoryStorage(shape.entriesInMemory(), Long.MAX_VALUE, (low, _, _) -> toFetch.add(low));
         long baseTerm = laws.stateAt(disk.base()).entry().term();
-        log.applySnapshot(new Snapshot(new SnapshotMeta(state.members(), disk.base(), baseTerm), null));
+        log.applySnapshot(new Snapshot(state.members(), disk.base(), baseTerm, null));
         log.append(disk.read(disk.base() + 1, Long.MAX_VALUE));
         log.setHardState(disk.recover());
         var config = new RaftConfig(

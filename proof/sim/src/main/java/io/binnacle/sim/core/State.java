@@ -4,7 +4,6 @@ import io.binnacle.base.Bytes;
 import io.binnacle.raft.ConfState;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.Snapshot;
-import io.binnacle.raft.SnapshotMeta;
 import io.binnacle.raft.confchange.Changer;
 import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.MembershipChange;
@@ -64,6 +63,6 @@ record State(Entry entry, @Nullable MembershipChange change, ConfState members, 
     }
 
     Snapshot snapshot() {
-        return new Snapshot(new SnapshotMeta(members, entry.index(), entry.term()), Bytes.utf8("db" + entry.index()));
+        return new Snapshot(members, entry.index(), entry.term(), Bytes.utf8("db" + entry.index()));
     }
 }

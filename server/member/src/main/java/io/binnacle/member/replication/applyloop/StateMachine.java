@@ -112,8 +112,8 @@ public final class StateMachine {
         next.auth().keepLogins(old.auth());
         load(next, snapshot.index(), snapshot.term());
         if (!replayed())
-            appliedChanges.addAll(StartState.changes(
-                    snapshot.meta().confState(), next.membership().state()));
+            appliedChanges.addAll(
+                    StartState.changes(snapshot.confState(), next.membership().state()));
         return old;
     }
 

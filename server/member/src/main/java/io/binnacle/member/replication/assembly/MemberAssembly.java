@@ -53,7 +53,6 @@ import io.binnacle.raft.Peer;
 import io.binnacle.raft.RaftConfig;
 import io.binnacle.raft.RaftOptions;
 import io.binnacle.raft.Snapshot;
-import io.binnacle.raft.SnapshotMeta;
 import io.binnacle.raft.core.RaftNode;
 import io.binnacle.wal.SnapFiles;
 import java.io.IOException;
@@ -315,8 +314,7 @@ public final class MemberAssembly {
         long commit = logCommit;
         // A stand-in misses changes of membership. A core that knows no voters votes, but never campaigns.
         ConfState voters = unreadable.isEmpty() ? StartState.confStateOf(members) : ConfState.of(List.of(), List.of());
-        SnapshotMeta meta = new SnapshotMeta(voters, log.at().index(), log.at().term());
-        storage.applySnapshot(new Snapshot(meta, null));
+        storage.applySnapshot(new Snapshot(voters, log.at().index(), log.at().term(), null));
         load(storage, log.at().index() + entries);
         // Entries in the database are committed even if the log does not say so, because a commit index update alone is
         // not synced. Without this, a leader that needs a follower to confirm the commit could not send that follower a

@@ -1,14 +1,11 @@
 package io.binnacle.member.replication.consensus;
 
 import io.binnacle.backend.Checkpoint;
-import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Waker;
 import io.binnacle.member.replication.applyloop.ApplyLoop;
 import io.binnacle.member.replication.raftlog.KeptLog;
-import io.binnacle.member.replication.snapshots.AppliedPosition;
-import io.binnacle.member.replication.snapshots.StartState;
 import io.binnacle.member.replication.transport.SnapshotSource;
 import io.binnacle.member.replication.transport.Transport;
 import io.binnacle.member.state.commands.Member;
@@ -16,7 +13,6 @@ import io.binnacle.member.state.commands.MemberCounts;
 import io.binnacle.member.state.health.Health;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.Snapshot;
-import io.binnacle.raft.SnapshotMeta;
 import io.binnacle.raft.core.RaftNode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -102,10 +98,7 @@ final class SnapshotTransfers {
             offer(new Prepared(wanted, null));
             return;
         }
-        AppliedPosition at = apply.position();
-        Bytes document = StartState.document(at.members());
-        Snapshot snapshot =
-                new Snapshot(new SnapshotMeta(StartState.confStateOf(at.members()), at.index(), at.term()), document);
+        Snapshot snapshot = apply.position().snapshot();
         Message message = Message.install(wanted.to(), wanted.from(), wanted.term(), snapshot);
         Checkpoint checkpoint = apply.checkpoint();
         checkpoint.onSettled(() -> {

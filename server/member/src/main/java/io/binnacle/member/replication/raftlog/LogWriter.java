@@ -1,9 +1,7 @@
 package io.binnacle.member.replication.raftlog;
 
-import io.binnacle.api.raftpb.ConfState;
 import io.binnacle.api.raftpb.Entry;
 import io.binnacle.api.raftpb.HardState;
-import io.binnacle.api.raftpb.SnapshotMetadata;
 import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.backend.Backend;
 import io.binnacle.base.Bytes;
@@ -35,8 +33,7 @@ public final class LogWriter {
     static final int READS_MAX = 16;
 
     /** A snapshot whose database is already durable. */
-    public record SnapshotTask(
-            long index, long term, io.binnacle.raft.ConfState members, Bytes document, Runnable done) {}
+    public record SnapshotTask(Snapshot snapshot, Runnable done) {}
 
     /** The consensus agent, as the writer's thread may use it. */
     public interface Owner {
@@ -201,9 +198,7 @@ public final class LogWriter {
      */
     private void receive(Message batch, Snapshot received) throws IOException {
         wal.persist();
-        ConfState members = RaftMessages.toWire(received.meta().confState());
-        write(received.data(), new SnapshotMetadata(members, received.index(), received.term()));
-        wal.snapshot(new WalSnapshot(received.index(), received.term(), members));
+        wal.snapshot(writeFile(received));
         wal.append(stateOf(batch), RaftMessages.toWire(batch.entries()));
         wal.persist();
         newestSnapshot = received.index();
@@ -216,27 +211,30 @@ public final class LogWriter {
      * record in that order, then releases old segments.
      */
     private void save(SnapshotTask task) throws IOException {
+        long index = task.snapshot().index();
         // superseded by a received snapshot; the newest record must come last
-        if (task.index() <= newestSnapshot) {
+        if (index <= newestSnapshot) {
             task.done().run();
             return;
         }
-        newestSnapshot = task.index();
-        ConfState members = RaftMessages.toWire(task.members());
+        newestSnapshot = index;
         wal.persist();
-        write(task.document(), new SnapshotMetadata(members, task.index(), task.term()));
-        wal.snapshot(new WalSnapshot(task.index(), task.term(), members));
-        wal.release(Math.min(task.index(), owner.firstKeptIndex()));
-        snapFiles.deleteDatabasesBelow(task.index());
+        wal.snapshot(writeFile(task.snapshot()));
+        wal.release(Math.min(index, owner.firstKeptIndex()));
+        snapFiles.deleteDatabasesBelow(index);
         task.done().run();
     }
 
-    private void write(@Nullable Bytes document, SnapshotMetadata metadata) throws IOException {
+    /** Writes a snapshot's file, and returns its record for the log. */
+    private WalSnapshot writeFile(Snapshot snapshot) throws IOException {
+        var wire = RaftMessages.toWire(snapshot);
         long began = clock.nanoTime();
-        Bytes content = SnapFiles.content(new io.binnacle.api.raftpb.Snapshot(document, metadata));
+        Bytes content = SnapFiles.content(wire);
         counts.snapEncodings.observeNanos(clock.nanoTime() - began);
-        snapFiles.write(metadata.term(), metadata.index(), content);
+        snapFiles.write(snapshot.term(), snapshot.index(), content);
         counts.snapSaves.observeNanos(clock.nanoTime() - began);
+        return new WalSnapshot(
+                snapshot.index(), snapshot.term(), wire.metadata().confState());
     }
 
     /**

@@ -2,10 +2,9 @@ package io.binnacle.member.replication.snapshots;
 
 import io.binnacle.backend.Backend;
 import io.binnacle.backend.Checkpoint;
-import io.binnacle.base.Bytes;
 import io.binnacle.io.Waker;
 import io.binnacle.member.replication.raftlog.LogWriter;
-import io.binnacle.raft.ConfState;
+import io.binnacle.raft.Snapshot;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,24 +74,23 @@ public final class Snapshots {
         missed = false;
         underWay = true;
         lastIndex = appliedIndex;
-        Bytes data = StartState.document(at.members());
+        Snapshot snapshot = at.snapshot();
         Checkpoint checkpoint = backend.checkpoint();
         checkpoint.onSettled(() -> {
             boolean ready = checkpoint.state() == Checkpoint.State.READY;
             checkpoint.close();
             if (ready) {
-                handOver(at, data);
+                handOver(snapshot);
             } else {
                 miss();
             }
         });
     }
 
-    private void handOver(AppliedPosition at, Bytes data) {
-        ConfState conf = StartState.confStateOf(at.members());
-        boolean taken = logWriter.offer(new LogWriter.SnapshotTask(at.index(), at.term(), conf, data, () -> {
+    private void handOver(Snapshot snapshot) {
+        boolean taken = logWriter.offer(new LogWriter.SnapshotTask(snapshot, () -> {
             underWay = false;
-            LOG.atInfo().addKeyValue("snapshot-index", at.index()).log("saved snapshot to disk");
+            LOG.atInfo().addKeyValue("snapshot-index", snapshot.index()).log("saved snapshot to disk");
         }));
         if (!taken) miss();
         waker.wake();

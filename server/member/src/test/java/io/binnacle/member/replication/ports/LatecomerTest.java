@@ -18,7 +18,6 @@ import io.binnacle.raft.RaftOptions;
 import io.binnacle.raft.ReadOnlyOption;
 import io.binnacle.raft.Ready;
 import io.binnacle.raft.Snapshot;
-import io.binnacle.raft.SnapshotMeta;
 import io.binnacle.raft.core.RaftNode;
 import java.util.Collections;
 import java.util.List;
@@ -40,7 +39,7 @@ class LatecomerTest {
     private final KeptLog kept;
 
     LatecomerTest() {
-        log.applySnapshot(new Snapshot(new SnapshotMeta(ConfState.of(List.of(1L), List.of(LATE)), 1, 1), null));
+        log.applySnapshot(new Snapshot(ConfState.of(List.of(1L), List.of(LATE)), 1, 1, null));
         raft = new RaftNode(
                 new RaftConfig(
                         1,

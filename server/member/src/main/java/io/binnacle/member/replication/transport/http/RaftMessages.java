@@ -11,7 +11,6 @@ import io.binnacle.raft.ConfState;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.EntryType;
 import io.binnacle.raft.MessageType;
-import io.binnacle.raft.SnapshotMeta;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -96,7 +95,7 @@ public final class RaftMessages {
                         members.autoLeave(),
                         members.autoLeaveSet());
         return new io.binnacle.raft.Snapshot(
-                new SnapshotMeta(state, wire.metadata().index(), wire.metadata().term()), wire.data());
+                state, wire.metadata().index(), wire.metadata().term(), wire.data());
     }
 
     /** The message as a 3.7 member writes it. */
@@ -110,7 +109,7 @@ public final class RaftMessages {
                 message.index(),
                 toWire(message.entries()),
                 message.commit(),
-                toWire(message.snapshot()),
+                message.snapshot() == null ? null : toWire(message.snapshot()),
                 message.reject(),
                 message.rejectHint(),
                 message.context(),
@@ -128,13 +127,12 @@ public final class RaftMessages {
         return new Entry(entry.type().number(), entry.typeSet(), entry.term(), entry.index(), entry.data());
     }
 
-    private static @Nullable Snapshot toWire(io.binnacle.raft.@Nullable Snapshot snapshot) {
-        if (snapshot == null) return null;
-        var metadata = new SnapshotMetadata(toWire(snapshot.meta().confState()), snapshot.index(), snapshot.term());
+    public static Snapshot toWire(io.binnacle.raft.Snapshot snapshot) {
+        var metadata = new SnapshotMetadata(toWire(snapshot.confState()), snapshot.index(), snapshot.term());
         return new Snapshot(snapshot.data(), metadata);
     }
 
-    public static io.binnacle.api.raftpb.ConfState toWire(ConfState members) {
+    private static io.binnacle.api.raftpb.ConfState toWire(ConfState members) {
         return new io.binnacle.api.raftpb.ConfState(
                 members.voters(),
                 members.learners(),

@@ -226,8 +226,7 @@ class RealEtcdPeerTest {
             }
             long index = Check.present(message.snapshot()).index();
             Path database = folder.resolve("ours").resolve(String.format("%016x.snap.db", index));
-            assertThat(Check.present(message.snapshot()).meta().confState().voters())
-                    .contains(pair.real, pair.ours.self.id());
+            assertThat(Check.present(message.snapshot()).confState().voters()).contains(pair.real, pair.ours.self.id());
             Process status = new ProcessBuilder(
                             pair.directory.resolve("etcdutl").toString(),
                             "snapshot",

@@ -14,7 +14,6 @@ import io.binnacle.member.state.commands.SemVer;
 import io.binnacle.raft.ConfState;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.Snapshot;
-import io.binnacle.raft.SnapshotMeta;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -55,10 +54,7 @@ class SnapshotTransferTest {
 
     private static Message snapshot(long to, long from, long index) {
         return Message.install(
-                to,
-                from,
-                5,
-                new Snapshot(new SnapshotMeta(ConfState.of(List.of(from, to), List.of()), index, 5), Bytes.utf8("{}")));
+                to, from, 5, new Snapshot(ConfState.of(List.of(from, to), List.of()), index, 5, Bytes.utf8("{}")));
     }
 
     /** A synthetic database: every 1 MiB block holds the same noise with a different prefix. */
