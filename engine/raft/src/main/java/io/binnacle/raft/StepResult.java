@@ -3,10 +3,7 @@ package io.binnacle.raft;
 /** The result of processing an input. Anything but {@link #OK} means the input had no effect. */
 public enum StepResult {
     OK("ok"),
-    /**
-     * There is no leader, a transfer is in progress, too much data is uncommitted, or this leader is no longer a
-     * member.
-     */
+    /** There is no leader, a transfer is in progress, or this leader is no longer a member. */
     PROPOSAL_DROPPED("raft proposal dropped"),
     /** A peer sent a local-only message. */
     LOCAL_MESSAGE("raft: cannot step raft local message"),

@@ -30,7 +30,6 @@ final class Core {
     final ElectionTimer timer;
     final Outbox outbox = new Outbox();
     final ReadQueue reads = new ReadQueue();
-    final UncommittedBytes uncommitted;
     private final RaftLogger logger;
 
     private long term;
@@ -52,7 +51,6 @@ final class Core {
         this.id = config.id();
         this.options = config.options();
         this.messageBytesMax = config.limits().messageBytesMax();
-        this.uncommitted = new UncommittedBytes(config.limits().uncommittedBytesMax());
         this.log = log;
         this.tracker = tracker;
         this.timer = timer;
@@ -150,7 +148,6 @@ final class Core {
         ProgressMap members = tracker.progress();
         for (int at = 0; at < members.size(); at++) members.at(at).restart(members.idAt(at) == id ? last : 0, last + 1);
         pendingConfIndex = 0;
-        uncommitted.reset();
         reads.reset();
     }
 

@@ -2,29 +2,25 @@ package io.binnacle.raft.core;
 
 import java.util.random.RandomGenerator;
 
-/** Tracks election and heartbeat timeouts, in ticks. */
+/** Tracks the election timeout, in ticks. */
 final class ElectionTimer {
 
     private final int electionTicks;
     private final int spreadTicks;
-    private final int heartbeatTicks;
     private final RandomGenerator random;
     private int sinceLeader; // on a leader: since the last quorum check
-    private int sinceHeartbeat;
     private int timeoutTicks;
 
     /** The election timeout is {@code electionTicks} plus a random amount less than {@code spreadTicks}. */
-    ElectionTimer(int electionTicks, int spreadTicks, int heartbeatTicks, RandomGenerator random) {
+    ElectionTimer(int electionTicks, int spreadTicks, RandomGenerator random) {
         this.electionTicks = electionTicks;
         this.spreadTicks = spreadTicks;
-        this.heartbeatTicks = heartbeatTicks;
         this.random = random;
     }
 
     /** Restarts with a new random timeout, so that candidates rarely collide, thesis §3.4. */
     void restart() {
         sinceLeader = 0;
-        sinceHeartbeat = 0;
         timeout(electionTicks + random.nextInt(spreadTicks));
     }
 
@@ -62,17 +58,9 @@ final class ElectionTimer {
 
     /** Counts a tick on a leader; returns true once per election timeout. */
     boolean tickLeader() {
-        sinceHeartbeat++;
         sinceLeader++;
         if (sinceLeader < electionTicks) return false;
         sinceLeader = 0;
-        return true;
-    }
-
-    /** Returns whether a heartbeat is due, and if so treats it as sent. */
-    boolean takeHeartbeat() {
-        if (sinceHeartbeat < heartbeatTicks) return false;
-        sinceHeartbeat = 0;
         return true;
     }
 

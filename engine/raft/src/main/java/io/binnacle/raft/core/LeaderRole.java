@@ -58,7 +58,7 @@ record LeaderRole(Core core, Replication replication, Reads reads) {
             if (core.options.checkQuorum()) checkQuorum();
             if (core.isLeader()) core.abortTransfer();
         }
-        if (core.isLeader() && core.timer.takeHeartbeat()) replication.heartbeatToAll(core.reads.heartbeatContext());
+        if (core.isLeader()) replication.heartbeatToAll(core.reads.heartbeatContext());
     }
 
     private void checkQuorum() {
@@ -117,11 +117,6 @@ record LeaderRole(Core core, Replication replication, Reads reads) {
     }
 
     private StepResult append(EntrySlice placed) {
-        if (!core.uncommitted.tryAdd(placed.dataBytes())) {
-            core.warn(Core.hex(core.id) + " appending new entries to log would exceed uncommitted entry size limit; "
-                    + "dropping proposal");
-            return StepResult.PROPOSAL_DROPPED;
-        }
         core.appendOwn(placed);
         replication.appendToAll();
         return StepResult.OK;

@@ -70,7 +70,7 @@ public final class RaftNode {
         Tracker tracker = new Tracker(
                 config.limits().inflightMessagesMax(), config.limits().inflightBytesMax());
         int spreadTicks = config.options().swiftElections() ? (config.electionTicks() + 1) / 2 : config.electionTicks();
-        ElectionTimer timer = new ElectionTimer(config.electionTicks(), spreadTicks, config.heartbeatTicks(), random);
+        ElectionTimer timer = new ElectionTimer(config.electionTicks(), spreadTicks, random);
         core = new Core(config, log, tracker, timer, logger);
         replication = new Replication(core);
         Reads reads = new Reads(core, replication);
@@ -129,7 +129,7 @@ public final class RaftNode {
 
     // Inputs.
 
-    /** Advances the logical clock by one tick. */
+    /** Advances the logical clock by one tick. A leader sends heartbeats at each. */
     public void tick() {
         if (core.isLeader()) {
             leaderRole.tick();

@@ -109,9 +109,7 @@ record Stepper(Core core, Elections elections, LeaderRole leader, CandidateRole 
     }
 
     private void onApplied(EntrySlice entries) {
-        if (entries.isEmpty()) return;
-        appliedTo(entries.last().index(), entries.encodedBytes());
-        core.uncommitted.remove(entries.dataBytes());
+        if (!entries.isEmpty()) appliedTo(entries.last().index(), entries.encodedBytes());
     }
 
     /** Records that the state machine has applied up to an index; a snapshot may already have taken it further. */

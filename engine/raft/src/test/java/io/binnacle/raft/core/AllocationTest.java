@@ -43,7 +43,7 @@ final class AllocationTest {
         MemoryStorage log = new MemoryStorage(2_000, 1 << 30, ScriptMember.NO_FETCH);
         List<Long> voters = LongStream.rangeClosed(1, size).boxed().toList();
         log.applySnapshot(new Snapshot(ConfState.of(voters, List.of()), 2, 1, null));
-        RaftConfig config = new RaftConfig(1, 2, 10, 1, RaftLimits.etcd(), RaftOptions.production(false));
+        RaftConfig config = new RaftConfig(1, 2, 10, RaftLimits.etcd(), RaftOptions.production(false));
         RaftNode node = new RaftNode(config, log, new SplittableRandom(1), RaftLogger.SILENT);
         node.campaign();
         drive(node, log);

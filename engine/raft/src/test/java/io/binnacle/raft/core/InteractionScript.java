@@ -94,7 +94,6 @@ final class InteractionScript {
         RaftLimits limits = new RaftLimits(
                 RaftLimits.UNLIMITED,
                 Long.parseLong(step.value("max-committed-size-per-ready", "" + RaftLimits.UNLIMITED)),
-                RaftLimits.UNLIMITED,
                 Integer.parseInt(step.value("inflight", "" + Integer.MAX_VALUE)),
                 RaftLimits.UNLIMITED);
         boolean lease = step.value("read-only", "safe").equals("lease-based");
@@ -108,7 +107,7 @@ final class InteractionScript {
                 step.flag("step-down-on-removal"));
         for (int made = 0; made < step.number(0); made++) {
             long id = members.size() + 1L;
-            RaftConfig config = new RaftConfig(id, index, ELECTION_TICKS, HEARTBEAT_TICKS, limits, options);
+            RaftConfig config = new RaftConfig(id, index, ELECTION_TICKS, limits, options);
             members.add(new ScriptMember(config, start, output));
         }
     }

@@ -33,9 +33,9 @@ final class TestNet {
     TestNet(int size, RaftOptions options) {
         ConfState all = ConfState.of(LongStream.rangeClosed(1, size).boxed().toList(), List.of());
         Snapshot start = new Snapshot(all, 2, 1, null);
-        RaftLimits limits = new RaftLimits(RaftLimits.UNLIMITED, RaftLimits.UNLIMITED, 1000, 256, RaftLimits.UNLIMITED);
+        RaftLimits limits = new RaftLimits(RaftLimits.UNLIMITED, RaftLimits.UNLIMITED, 256, RaftLimits.UNLIMITED);
         for (long id = 1; id <= size; id++) {
-            members.add(new ScriptMember(new RaftConfig(id, 2, 10, 1, limits, options), start, RaftLogger.SILENT));
+            members.add(new ScriptMember(new RaftConfig(id, 2, 10, limits, options), start, RaftLogger.SILENT));
         }
     }
 

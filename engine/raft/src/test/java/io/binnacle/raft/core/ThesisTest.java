@@ -284,18 +284,6 @@ final class ThesisTest {
     }
 
     @Test
-    void proposalsBeyondTheUncommittedLimitAreDroppedUntilSomeAreApplied() {
-        TestNet net = new TestNet(3, false, false).elect(1).isolate(1);
-        assertThat(net.node(1).propose(List.of(Bytes.of(new byte[900])))).isEqualTo(StepResult.OK);
-        assertThat(net.node(1).propose(List.of(Bytes.of(new byte[200])))).isEqualTo(StepResult.PROPOSAL_DROPPED);
-        net.isolate(0);
-        net.settle();
-        net.node(1).tick();
-        net.settle();
-        assertThat(net.node(1).propose(List.of(Bytes.of(new byte[200])))).isEqualTo(StepResult.OK);
-    }
-
-    @Test
     void messagesThatMustNotCrossTheNetworkAreRefused() {
         TestNet net = new TestNet(3, false, false);
         assertThat(net.node(1).step(Message.bare(MessageType.HUP, 1, 2, 0))).isEqualTo(StepResult.LOCAL_MESSAGE);

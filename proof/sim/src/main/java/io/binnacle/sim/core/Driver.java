@@ -72,8 +72,7 @@ final class Driver {
         log.applySnapshot(new Snapshot(state.members(), disk.base(), baseTerm, null));
         log.append(disk.read(disk.base() + 1, Long.MAX_VALUE));
         log.setHardState(disk.recover());
-        var config = new RaftConfig(
-                id, disk.database(), shape.electionTicks(), shape.heartbeatTicks(), shape.limits(), shape.options());
+        var config = new RaftConfig(id, disk.database(), shape.electionTicks(), shape.limits(), shape.options());
         node = new RaftNode(config, log, group.random, RaftLogger.SILENT);
         var retention = new MemberSetup.Log(NO_DIRECTORY, 0, 0, shape.catchupEntries(), 0, 0);
         kept = new KeptLog(node, log, new SimClock(new SimTime(), 0), retention, 0);

@@ -16,19 +16,18 @@ record Shape(
         RaftOptions options,
         RaftLimits limits,
         int electionTicks,
-        int heartbeatTicks,
         int entriesInMemory,
         int catchupEntries) {
 
     /** The product's settings, but with short elections, and trims that keep nothing. */
     static Shape production(int founders, int spares, boolean preVote) {
-        return new Shape(founders, spares, RaftOptions.production(preVote), RaftLimits.etcd(), 5, 1, 1000, 0);
+        return new Shape(founders, spares, RaftOptions.production(preVote), RaftLimits.etcd(), 5, 1000, 0);
     }
 
     /** The same, but messages, batches and memory hold one entry each. */
     static Shape tiny(int founders) {
-        RaftLimits one = new RaftLimits(1, 1, RaftLimits.UNLIMITED, 1, 1);
-        return new Shape(founders, 0, RaftOptions.production(true), one, 5, 1, 1, 0);
+        RaftLimits one = new RaftLimits(1, 1, 1, 1);
+        return new Shape(founders, 0, RaftOptions.production(true), one, 5, 1, 0);
     }
 
     /** Its name in a schedule. */

@@ -54,18 +54,13 @@ final class Walk {
                 random.nextBoolean());
         long messageBytes = 8L << random.nextInt(7);
         var limits = new RaftLimits(
-                messageBytes,
-                8L << random.nextInt(7),
-                RaftLimits.UNLIMITED,
-                1 << random.nextInt(4),
-                messageBytes << random.nextInt(4));
+                messageBytes, 8L << random.nextInt(7), 1 << random.nextInt(4), messageBytes << random.nextInt(4));
         Shape shape = new Shape(
                 size - spares,
                 spares,
                 options,
                 limits,
                 10,
-                2,
                 2 << random.nextInt(4),
                 random.nextInt(4 << random.nextInt(5)));
         group = new Group(shape, random.nextLong());

@@ -75,7 +75,6 @@ public record Bounds(
                 new RaftLimits(
                         messageBytes,
                         sometimes(random, 16, wide.raft().applyingBytesMax()),
-                        sometimes(random, 256, wide.raft().uncommittedBytesMax()),
                         (int) sometimes(random, 1, wide.raft().inflightMessagesMax()),
                         sometimes(random, messageBytes, wide.raft().inflightBytesMax())),
                 (int) sometimes(random, 4, wide.logBatches()),

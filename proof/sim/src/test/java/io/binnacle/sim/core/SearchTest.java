@@ -28,7 +28,7 @@ final class SearchTest {
     @Test
     void aFailureTellsItsShortestScheduleAndTheCommandForIt() {
         var leased = new RaftOptions(true, true, true, true, ReadOnlyOption.LEASE_BASED, false, false);
-        var beginning = new Schedule(new Shape(2, 1, leased, RaftLimits.etcd(), 5, 1, 1000, 0), List.of())
+        var beginning = new Schedule(new Shape(2, 1, leased, RaftLimits.etcd(), 5, 1000, 0), List.of())
                 .then(Action.parse("stall-apply:1"))
                 .then(Action.parse("remove:1"));
 

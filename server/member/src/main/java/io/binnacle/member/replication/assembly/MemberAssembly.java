@@ -233,7 +233,6 @@ public final class MemberAssembly {
                 log.memberId(),
                 applied,
                 setup.timing().electionTicks(),
-                1,
                 world.limits().raft(),
                 RaftOptions.production(setup.timing().preVote()));
         RaftNode raft = new RaftNode(config, memory, world.random(), world.raftLogger());

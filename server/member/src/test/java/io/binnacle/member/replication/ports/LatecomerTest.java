@@ -45,7 +45,6 @@ class LatecomerTest {
                         1,
                         1,
                         10,
-                        1,
                         RaftLimits.etcd(),
                         new RaftOptions(false, false, false, false, ReadOnlyOption.SAFE, false, false)),
                 log,

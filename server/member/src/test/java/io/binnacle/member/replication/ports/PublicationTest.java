@@ -15,7 +15,7 @@ class PublicationTest {
     @Test
     void aFounderThatHasAppliedOnlyItsOwnAdditionDoesNotTakeItselfForAlone() throws Exception {
         SimMember sim = new SimMember();
-        RaftLimits oneEntryAtATime = new RaftLimits(1 << 20, 1, 1 << 20, 512, 1 << 20);
+        RaftLimits oneEntryAtATime = new RaftLimits(1 << 20, 1, 512, 1 << 20);
         MemberLimits wide = MemberLimits.DEFAULT;
         sim.limits = new MemberLimits(
                 wide.store(),
