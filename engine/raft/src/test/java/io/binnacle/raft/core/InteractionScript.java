@@ -13,7 +13,6 @@ import io.binnacle.raft.RaftOptions;
 import io.binnacle.raft.ReadOnlyOption;
 import io.binnacle.raft.Ready;
 import io.binnacle.raft.Snapshot;
-import io.binnacle.raft.SnapshotMeta;
 import io.binnacle.raft.StepResult;
 import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.ConfChangeSingle;
@@ -91,13 +90,10 @@ final class InteractionScript {
         List<Long> voters = step.numbers("voters");
         List<Long> learners = step.numbers("learners");
         long index = Long.parseLong(step.value("index", "0"));
-        Snapshot start = index == 0
-                ? Snapshot.EMPTY
-                : new Snapshot(new SnapshotMeta(ConfState.of(voters, learners), index, 1), null);
+        Snapshot start = index == 0 ? Snapshot.EMPTY : new Snapshot(ConfState.of(voters, learners), index, 1, null);
         RaftLimits limits = new RaftLimits(
                 RaftLimits.UNLIMITED,
                 Long.parseLong(step.value("max-committed-size-per-ready", "" + RaftLimits.UNLIMITED)),
-                RaftLimits.UNLIMITED,
                 Integer.parseInt(step.value("inflight", "" + Integer.MAX_VALUE)),
                 RaftLimits.UNLIMITED);
         boolean lease = step.value("read-only", "safe").equals("lease-based");
@@ -111,7 +107,7 @@ final class InteractionScript {
                 step.flag("step-down-on-removal"));
         for (int made = 0; made < step.number(0); made++) {
             long id = members.size() + 1L;
-            RaftConfig config = new RaftConfig(id, index, ELECTION_TICKS, HEARTBEAT_TICKS, limits, options);
+            RaftConfig config = new RaftConfig(id, index, ELECTION_TICKS, limits, options);
             members.add(new ScriptMember(config, start, output));
         }
     }
@@ -139,13 +135,13 @@ final class InteractionScript {
     }
 
     private void printLog(ScriptMember member) {
-        long first = member.firstIndex();
-        long last = member.lastIndex();
+        long first = member.log.firstIndex();
+        long last = member.log.lastIndex();
         if (first > last) {
             output.print("log is empty: first index=" + first + ", last index=" + last + "\n");
             return;
         }
-        output.print(Describe.entries((EntrySlice) member.entries(first, last + 1, Long.MAX_VALUE)));
+        output.print(Describe.entries((EntrySlice) member.log.entries(first, last + 1, Long.MAX_VALUE)));
     }
 
     private void printStates() {
@@ -160,7 +156,7 @@ final class InteractionScript {
 
     private void sendSnapshot(long from, long to) {
         ScriptMember sender = member(from);
-        Message message = Message.install(to, from, sender.node.term(), sender.snapshot());
+        Message message = Message.install(to, from, sender.node.term(), sender.log.snapshot());
         inFlight.add(message);
         output.print(Describe.message(message) + "\n");
     }

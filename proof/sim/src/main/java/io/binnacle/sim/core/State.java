@@ -4,7 +4,6 @@ import io.binnacle.base.Bytes;
 import io.binnacle.raft.ConfState;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.Snapshot;
-import io.binnacle.raft.SnapshotMeta;
 import io.binnacle.raft.confchange.Changer;
 import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.MembershipChange;
@@ -52,10 +51,11 @@ record State(Entry entry, @Nullable MembershipChange change, ConfState members, 
         Tracker tracker = new Tracker(1, 1);
         Changer.Changed before = Changer.restore(tracker, 0, members);
         tracker.switchTo(before.configuration(), before.progress());
-        return switch (new Changer(tracker, 0).change(wanted.asV2())) {
-            case Changer.Changed after -> after.configuration().confState();
-            case Changer.Refused(String reason) -> throw new Violation("changes", "one is committed, but " + reason);
-        };
+        try {
+            return new Changer(tracker, 0).change(wanted.asV2()).configuration().confState();
+        } catch (IllegalArgumentException refused) {
+            throw new Violation("changes", "one is committed, but " + refused.getMessage());
+        }
     }
 
     boolean hasRemoved(long id) {
@@ -63,6 +63,6 @@ record State(Entry entry, @Nullable MembershipChange change, ConfState members, 
     }
 
     Snapshot snapshot() {
-        return new Snapshot(new SnapshotMeta(members, entry.index(), entry.term()), Bytes.utf8("db" + entry.index()));
+        return new Snapshot(members, entry.index(), entry.term(), Bytes.utf8("db" + entry.index()));
     }
 }

@@ -53,7 +53,6 @@ import io.binnacle.raft.Peer;
 import io.binnacle.raft.RaftConfig;
 import io.binnacle.raft.RaftOptions;
 import io.binnacle.raft.Snapshot;
-import io.binnacle.raft.SnapshotMeta;
 import io.binnacle.raft.core.RaftNode;
 import io.binnacle.wal.SnapFiles;
 import java.io.IOException;
@@ -151,7 +150,7 @@ public final class MemberAssembly {
 
         Membership.State members = replica.membership().state();
         MemoryStorage memory = storage(members, entries, commit, links);
-        logWriter.reached(memory.initialState().hardState().commit());
+        logWriter.reached(memory.hardState().commit());
         AppliedPosition from = startPosition(memory, members);
         Snapshots snapshots = snapshots(logWriter, members);
         StateMachine.Rules rules = new StateMachine.Rules(quota, setup.cluster().learnersMax());
@@ -224,7 +223,7 @@ public final class MemberAssembly {
 
     /** Skips the entries that are already in the database, up to the log's commit index. */
     private AppliedPosition startPosition(MemoryStorage memory, Membership.State members) {
-        long commit = memory.initialState().hardState().commit();
+        long commit = memory.hardState().commit();
         long applied = Math.max(log.at().index(), Math.min(backend.consistentIndex(), commit));
         return new AppliedPosition(applied, applied == 0 ? 0 : memory.term(applied), members);
     }
@@ -234,7 +233,6 @@ public final class MemberAssembly {
                 log.memberId(),
                 applied,
                 setup.timing().electionTicks(),
-                1,
                 world.limits().raft(),
                 RaftOptions.production(setup.timing().preVote()));
         RaftNode raft = new RaftNode(config, memory, world.random(), world.raftLogger());
@@ -315,8 +313,7 @@ public final class MemberAssembly {
         long commit = logCommit;
         // A stand-in misses changes of membership. A core that knows no voters votes, but never campaigns.
         ConfState voters = unreadable.isEmpty() ? StartState.confStateOf(members) : ConfState.of(List.of(), List.of());
-        SnapshotMeta meta = new SnapshotMeta(voters, log.at().index(), log.at().term());
-        storage.applySnapshot(new Snapshot(meta, null));
+        storage.applySnapshot(new Snapshot(voters, log.at().index(), log.at().term(), null));
         load(storage, log.at().index() + entries);
         // Entries in the database are committed even if the log does not say so, because a commit index update alone is
         // not synced. Without this, a leader that needs a follower to confirm the commit could not send that follower a
