@@ -175,13 +175,13 @@ public final class Applier {
         Refusal refusal = alarms.active().refusal(true);
         if (refusal != null) return refused(refusal);
         boolean room = quota.admits(Quota.LEASE_BYTES);
-        refusal = leases.grant(request.getID(), request.getTTL(), nowNanos);
-        if (refusal != null) return refused(refusal);
-        long ttl = Check.present(leases.find(request.getID())).ttlSeconds();
-        return afterWrite(
+        Outcome outcome = switch (leases.grant(request.getID(), request.getTTL(), nowNanos)) {
+            case Leases.Grant.Granted(long ttl) ->
                 Outcome.of(
-                        LeaseGrantResponse.newBuilder().setID(request.getID()).setTTL(ttl)),
-                room);
+                        LeaseGrantResponse.newBuilder().setID(request.getID()).setTTL(ttl));
+            case Leases.Grant.Denied(Refusal why) -> new Outcome.Refused(why);
+        };
+        return afterWrite(outcome, room);
     }
 
     private Outcome leaseRevoke(long id, Identity who) {

@@ -106,13 +106,20 @@ public final class Leases implements LeaseBook {
         return leases;
     }
 
-    /** Returns null on success, or why nothing has changed. */
-    @Nullable
-    Refusal grant(long id, long ttlSeconds, long nowNanos) {
+    /** The result of a grant. */
+    sealed interface Grant {
+        /** Granted with this effective time to live. */
+        record Granted(long ttlSeconds) implements Grant {}
+
+        /** Rejected; nothing changed. */
+        record Denied(Refusal why) implements Grant {}
+    }
+
+    Grant grant(long id, long ttlSeconds, long nowNanos) {
         // as in etcd; our clients' requests are assigned an id earlier
-        if (id == 0) return Refusal.LEASE_NOT_FOUND;
-        if (ttlSeconds > TTL_SECONDS_MAX) return Refusal.LEASE_TTL_TOO_LARGE;
-        if (byId.containsKey(id)) return Refusal.LEASE_EXISTS;
+        if (id == 0) return new Grant.Denied(Refusal.LEASE_NOT_FOUND);
+        if (ttlSeconds > TTL_SECONDS_MAX) return new Grant.Denied(Refusal.LEASE_TTL_TOO_LARGE);
+        if (byId.containsKey(id)) return new Grant.Denied(Refusal.LEASE_EXISTS);
         Lease lease = new Lease(id, Math.max(ttlSeconds, ttlSecondsMin), 0, backend.appliedIndex() + 1);
         // before other threads can renew it
         if (primary) schedule(lease, after(nowNanos, TimeUnit.SECONDS.toNanos(lease.ttlSeconds())));
@@ -120,7 +127,7 @@ public final class Leases implements LeaseBook {
         store(lease, 0);
         counts.leasesGranted.increment();
         counts.leaseTtls.observe((double) lease.ttlSeconds());
-        return null;
+        return new Grant.Granted(lease.ttlSeconds());
     }
 
     private void add(Lease lease) {
