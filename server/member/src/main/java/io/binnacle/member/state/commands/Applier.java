@@ -16,7 +16,6 @@ import io.binnacle.api.kv.RaftRequest;
 import io.binnacle.api.kv.Txn;
 import io.binnacle.api.wire.ProtoFormatException;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.Check;
 import io.binnacle.mvcc.CompactionAnswer;
 import io.binnacle.mvcc.CompactionJob;
 import io.binnacle.mvcc.EventBatch;
