@@ -5,9 +5,10 @@ import io.binnacle.base.text.GoNumbers;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.DoubleSupplier;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
 /**
  * Metric families in the Prometheus text format. Values that are tracked anyway are read at scrape time; the rest use
@@ -25,10 +26,16 @@ public final class Series {
     private final List<Family> families = new ArrayList<>();
 
     /** Registers a single value that is read on each scrape. */
-    public void read(String name, String type, String help, DoubleSupplier value) {
+    private void read(String name, String type, String help, DoubleSupplier value) {
+        labelled(name, type, help, () -> Map.of("", value.getAsDouble()));
+    }
+
+    /** Registers values by their labels. While there are none, the family is omitted, as by etcd's metrics library. */
+    public void labelled(String name, String type, String help, Supplier<Map<String, ? extends Number>> source) {
         families.add(out -> {
-            head(out, name, type, help);
-            line(out, name, "", value.getAsDouble());
+            Map<String, ? extends Number> values = source.get();
+            if (!values.isEmpty()) head(out, name, type, help);
+            values.forEach((labels, value) -> line(out, name, labels, value.doubleValue()));
         });
     }
 
@@ -38,10 +45,7 @@ public final class Series {
 
     /** Registers a single labelled constant. */
     public void constant(String name, String help, String labels, double value) {
-        families.add(out -> {
-            head(out, name, "gauge", help);
-            line(out, name, labels, value);
-        });
+        labelled(name, "gauge", help, () -> Map.of(labels, value));
     }
 
     /** Registers a family that renders itself. */
@@ -60,17 +64,27 @@ public final class Series {
     }
 
     public void histogram(String name, String help, Histogram histogram) {
+        histograms(name, help, () -> Map.of("", histogram));
+    }
+
+    /** As {@link #labelled}, for histograms. */
+    public void histograms(String name, String help, Supplier<Map<String, Histogram>> source) {
         families.add(out -> {
-            head(out, name, "histogram", help);
-            lines(out, name, "", histogram);
+            Map<String, Histogram> histograms = source.get();
+            if (!histograms.isEmpty()) head(out, name, "histogram", help);
+            histograms.forEach((labels, histogram) -> lines(out, name, labels, histogram));
         });
     }
 
-    /** Renders all families in registration order. */
     public String text() {
         StringBuilder out = new StringBuilder(64 << 10);
-        for (Family family : families) family.write(out);
+        write(out);
         return out.toString();
+    }
+
+    /** Appends all families in registration order. */
+    public void write(StringBuilder out) {
+        for (Family family : families) family.write(out);
     }
 
     /** Writes the lines that open a family. */
@@ -80,9 +94,9 @@ public final class Series {
     }
 
     /** Writes one sample. */
-    public static void line(StringBuilder out, String name, @Nullable String labels, double value) {
+    public static void line(StringBuilder out, String name, String labels, double value) {
         out.append(name);
-        if (labels != null && !labels.isEmpty()) out.append('{').append(labels).append('}');
+        if (!labels.isEmpty()) out.append('{').append(labels).append('}');
         out.append(' ').append(number(value)).append('\n');
     }
 

@@ -8,6 +8,7 @@ import io.binnacle.member.state.commands.Membership;
 import io.binnacle.member.state.commands.SemVer;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Metrics for a member's place in its cluster. */
 final class ClusterSeries {
@@ -64,17 +65,16 @@ final class ClusterSeries {
                 "Server or member ID in hexadecimal format. 1 for 'server_id' label with current ID.",
                 "server_id=\"" + Member.hex(member.id()) + "\"",
                 1);
-        series.family(out -> {
-            SemVer version = member.membership().clusterVersion();
-            if (version == null) return;
-            Series.head(
-                    out,
-                    "etcd_cluster_version",
-                    "gauge",
-                    "Which version is running. 1 for 'cluster_version' label with current cluster version");
-            Series.line(out, "etcd_cluster_version", "cluster_version=\"" + version.majorMinor() + "\"", 1);
-        });
+        series.labelled(
+                "etcd_cluster_version",
+                "gauge",
+                "Which version is running. 1 for 'cluster_version' label with current cluster version",
+                () -> clusterVersion(member.membership().clusterVersion()));
         series.family(out -> knownPeers(out, member));
+    }
+
+    private static Map<String, Integer> clusterVersion(@Nullable SemVer version) {
+        return version == null ? Map.of() : Map.of("cluster_version=\"" + version.majorMinor() + "\"", 1);
     }
 
     /** One series per member, including this one. A removed member keeps its series, with value 0. */

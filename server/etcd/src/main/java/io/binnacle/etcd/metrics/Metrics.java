@@ -10,11 +10,9 @@ import io.binnacle.member.replication.cluster.Reconfiguration;
 import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.safety.standby.StandbyWatch;
 import io.binnacle.member.serving.audit.AuditLog;
-import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.member.wiring.WiredMember;
 import io.binnacle.rpc.RpcObserver;
 import java.io.File;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,24 +31,10 @@ public final class Metrics {
     private final LongAdder healthSuccess;
     private final LongAdder healthFailures;
     private final LongAdder scrapes = new LongAdder();
-    private final Map<HealthCheck, CheckCounts> healthChecks =
-            new ConcurrentSkipListMap<>(Comparator.comparing(HealthCheck::labels));
 
-    private record HealthCheck(String name, String type) {
-        String labels() {
-            return "name=\"" + name + "\",type=\"" + type + "\"";
-        }
-
-        String labels(String status) {
-            return "name=\"" + name + "\",status=\"" + status + "\",type=\"" + type + "\"";
-        }
-    }
-
-    private static final class CheckCounts {
-        final LongAdder passed = new LongAdder();
-        final LongAdder failed = new LongAdder();
-        volatile boolean good;
-    }
+    // The checks within probes, by their labels.
+    private final Map<String, Integer> lastChecks = new ConcurrentSkipListMap<>();
+    private final Map<String, Long> checkCounts = new ConcurrentSkipListMap<>();
 
     /** Takes the sources of all series. {@code others} are those of the process's remaining parts. */
     public Metrics(
@@ -101,7 +85,7 @@ public final class Metrics {
         RequestSeries.add(series, member.counts());
         StoreSeries.add(series, member);
         features(config.gates());
-        series.family(this::healthChecks);
+        healthChecks();
         never();
         ProcessSeries.add(series);
         scrapes();
@@ -163,20 +147,17 @@ public final class Metrics {
             enabled.put("name=\"" + gate + "\",stage=\"" + state.stage() + "\"", state.on() ? 1 : 0);
         });
         String help = "Whether or not a feature is enabled. 1 is enabled, 0 is not.";
-        series.family(out -> Labelled.values(out, "etcd_server_feature_enabled", "gauge", help, enabled));
+        series.labelled("etcd_server_feature_enabled", "gauge", help, () -> enabled);
     }
 
-    private void healthChecks(StringBuilder out) {
-        if (healthChecks.isEmpty()) return;
-        String name = "etcd_server_healthcheck";
-        Series.head(out, name, "gauge", "The result of each kind of healthcheck.");
-        healthChecks.forEach((check, counts) -> Series.line(out, name, check.labels(), counts.good ? 1 : 0));
-        String total = "etcd_server_healthchecks_total";
-        Series.head(out, total, "counter", "The total number of each kind of healthcheck.");
-        healthChecks.forEach((check, counts) -> {
-            if (counts.failed.sum() > 0) Series.line(out, total, check.labels("error"), (double) counts.failed.sum());
-            if (counts.passed.sum() > 0) Series.line(out, total, check.labels("success"), (double) counts.passed.sum());
-        });
+    private void healthChecks() {
+        series.labelled(
+                "etcd_server_healthcheck", "gauge", "The result of each kind of healthcheck.", () -> lastChecks);
+        series.labelled(
+                "etcd_server_healthchecks_total",
+                "counter",
+                "The total number of each kind of healthcheck.",
+                () -> checkCounts);
     }
 
     /** One scrape is always in flight when this series is read, and scrapes never fail. */
@@ -218,20 +199,13 @@ public final class Metrics {
                 "etcd_server_learner_promote_successes",
                 "The total number of successful learner promotions while this member is leader.",
                 changes::promotions);
-        series.family(out -> {
-            Map<Refusal, Long> refused = changes.refusedPromotions();
-            if (refused.isEmpty()) return;
-            Series.head(
-                    out,
-                    "etcd_server_learner_promote_failures",
-                    "counter",
-                    "The total number of failed learner promotions (likely learner not ready) while this member is"
-                            + " leader.");
-            refused.forEach((why, count) -> Series.line(
-                    out,
-                    "etcd_server_learner_promote_failures",
-                    "Reason=\"" + PeerHttp.promotionText(why) + "\"",
-                    count));
+        String help =
+                "The total number of failed learner promotions (likely learner not ready) while this member is leader.";
+        series.labelled("etcd_server_learner_promote_failures", "counter", help, () -> {
+            Map<String, Long> refused = new LinkedHashMap<>();
+            changes.refusedPromotions()
+                    .forEach((why, count) -> refused.put("Reason=\"" + PeerHttp.promotionText(why) + "\"", count));
+            return refused;
         });
     }
 
@@ -250,9 +224,10 @@ public final class Metrics {
 
     /** Records the result of one check within a probe. */
     public void checked(String type, String name, boolean good) {
-        CheckCounts counts = healthChecks.computeIfAbsent(new HealthCheck(name, type), same -> new CheckCounts());
-        counts.good = good;
-        (good ? counts.passed : counts.failed).increment();
+        String named = "name=\"" + name + "\",";
+        String typed = "type=\"" + type + "\"";
+        lastChecks.put(named + typed, good ? 1 : 0);
+        checkCounts.merge(named + "status=\"" + (good ? "success" : "error") + "\"," + typed, 1L, Long::sum);
     }
 
     /** Records the result of a health check. */

@@ -4,13 +4,12 @@ import io.binnacle.base.Histogram;
 import io.binnacle.base.metrics.Series;
 import io.binnacle.member.replication.transport.http.PeerEvents;
 import io.binnacle.member.state.commands.Member;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The etcd_network_* peer metrics. Each series appears with its first event. */
 public final class PeerSeries implements PeerEvents, Series.Family {
@@ -18,7 +17,7 @@ public final class PeerSeries implements PeerEvents, Series.Family {
     private static final int LABELS_MAX = 1000;
 
     /** Filled by the declarations below, in the order of the page. */
-    private final List<Series.Family> families = new ArrayList<>();
+    private final Series series = new Series();
 
     private final Map<Long, LongAdder> active =
             gauges("etcd_network_active_peers", "Remote", "The current number of active peer connections.");
@@ -150,28 +149,28 @@ public final class PeerSeries implements PeerEvents, Series.Family {
 
     @Override
     public void write(StringBuilder out) {
-        for (Series.Family family : families) family.write(out);
+        series.write(out);
     }
 
     private <K> Map<K, LongAdder> counters(String name, String label, String help) {
-        return family(label, (out, values) -> Labelled.values(out, name, "counter", help, values));
+        return family(label, values -> series.labelled(name, "counter", help, values::get));
     }
 
     private <K> Map<K, LongAdder> gauges(String name, String label, String help) {
-        return family(label, (out, values) -> Labelled.values(out, name, "gauge", help, values));
+        return family(label, values -> series.labelled(name, "gauge", help, values::get));
     }
 
     private <K> Map<K, Histogram> histograms(String name, String label, String help) {
-        return family(label, (out, values) -> Labelled.histograms(out, name, help, values));
+        return family(label, values -> series.histograms(name, help, values));
     }
 
-    /** Registers a family, and returns its values by peer. {@code writer} gets them sorted by their labels. */
-    private <K, V> Map<K, V> family(String label, BiConsumer<StringBuilder, Map<String, V>> writer) {
+    /** Registers a family, and returns its values by peer. {@code register} gets them sorted by their labels. */
+    private <K, V> Map<K, V> family(String label, Consumer<Supplier<Map<String, V>>> register) {
         Map<K, V> byPeer = new ConcurrentHashMap<>();
-        families.add(out -> {
+        register.accept(() -> {
             Map<String, V> sorted = new TreeMap<>();
             byPeer.forEach((peer, value) -> sorted.put(labels(label, peer), value));
-            writer.accept(out, sorted);
+            return sorted;
         });
         return byPeer;
     }

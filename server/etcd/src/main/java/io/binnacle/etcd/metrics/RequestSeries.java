@@ -15,9 +15,16 @@ final class RequestSeries {
     private RequestSeries() {}
 
     static void add(Series series, MemberCounts counts) {
-        series.family(out -> requests(out, counts));
-        series.family(out -> applied(out, counts));
-        series.family(out -> ranges(out, counts));
+        series.histograms(
+                "etcd_server_request_duration_seconds",
+                "Response latency distribution in seconds for each type.",
+                () -> requests(counts));
+        series.histograms(
+                "etcd_server_apply_duration_seconds",
+                "The latency distributions of v2 apply called by backend.",
+                () -> applied(counts));
+        series.histograms(
+                "etcd_server_range_duration_seconds", "The latency distributions of txn.Range", () -> ranges(counts));
         series.counter(
                 "etcd_server_slow_apply_total",
                 "The total number of slow apply requests (likely overloaded from slow disk).",
@@ -38,14 +45,18 @@ final class RequestSeries {
                 "etcd_server_heartbeat_send_failures_total",
                 "The total number of leader heartbeat send failures (likely overloaded from slow disk).",
                 counts.lateHeartbeats::sum);
-        series.family(out -> streamFailures(out, counts));
+        series.labelled(
+                "etcd_network_server_stream_failures_total",
+                "counter",
+                "The total number of stream failures from the local server.",
+                () -> streamFailures(counts));
     }
 
     private static String labels(boolean success, String type) {
         return "success=\"" + success + "\",type=\"" + type + "\"";
     }
 
-    private static void requests(StringBuilder out, MemberCounts counts) {
+    private static Map<String, Histogram> requests(MemberCounts counts) {
         Map<String, Histogram> sorted = new TreeMap<>();
         counts.proposed.forEach(
                 (kind, succeeded, durations) -> sorted.put(labels(succeeded, KindDurations.nameOf(kind)), durations));
@@ -53,22 +64,14 @@ final class RequestSeries {
             addUnlessEmpty(sorted, labels(success == 1, "Range"), counts.ranges[success]);
             addUnlessEmpty(sorted, labels(success == 1, "ReadonlyTxn"), counts.readTxns[success]);
         }
-        Labelled.histograms(
-                out,
-                "etcd_server_request_duration_seconds",
-                "Response latency distribution in seconds for each type.",
-                sorted);
+        return sorted;
     }
 
-    private static void applied(StringBuilder out, MemberCounts counts) {
+    private static Map<String, Histogram> applied(MemberCounts counts) {
         Map<String, Histogram> sorted = new TreeMap<>();
         counts.applied.forEach((kind, succeeded, durations) ->
                 sorted.put("op=\"" + opOf(kind) + "\",success=\"" + succeeded + "\",version=\"v3\"", durations));
-        Labelled.histograms(
-                out,
-                "etcd_server_apply_duration_seconds",
-                "The latency distributions of v2 apply called by backend.",
-                sorted);
+        return sorted;
     }
 
     private static String opOf(Kind kind) {
@@ -77,12 +80,11 @@ final class RequestSeries {
                 : KindDurations.nameOf(kind);
     }
 
-    private static void ranges(StringBuilder out, MemberCounts counts) {
+    private static Map<String, Histogram> ranges(MemberCounts counts) {
         Map<String, Histogram> sorted = new TreeMap<>();
         addUnlessEmpty(sorted, "success=\"false\"", counts.storeRanges[0]);
         addUnlessEmpty(sorted, "success=\"true\"", counts.storeRanges[1]);
-        Labelled.histograms(
-                out, "etcd_server_range_duration_seconds", "The latency distributions of txn.Range", sorted);
+        return sorted;
     }
 
     private static void addUnlessEmpty(Map<String, Histogram> to, String labels, Histogram histogram) {
@@ -93,25 +95,23 @@ final class RequestSeries {
         }
     }
 
-    private static void streamFailures(StringBuilder out, MemberCounts counts) {
-        long watches = counts.watchReceiveFailures.sum();
-        long keepAlives = counts.keepAliveReceiveFailures.sum();
-        if (watches + keepAlives == 0) return;
-        String name = "etcd_network_server_stream_failures_total";
-        Series.head(out, name, "counter", "The total number of stream failures from the local server.");
-        if (keepAlives > 0) Series.line(out, name, "API=\"lease-keepalive\",Type=\"receive\"", (double) keepAlives);
-        if (watches > 0) Series.line(out, name, "API=\"watch\",Type=\"receive\"", (double) watches);
+    private static Map<String, Long> streamFailures(MemberCounts counts) {
+        Map<String, Long> sorted = new TreeMap<>();
+        sorted.put("API=\"lease-keepalive\",Type=\"receive\"", counts.keepAliveReceiveFailures.sum());
+        sorted.put("API=\"watch\",Type=\"receive\"", counts.watchReceiveFailures.sum());
+        sorted.values().removeIf(count -> count == 0);
+        return sorted;
     }
 
     static void clients(Series series, ClientRequests clients) {
-        series.family(out -> {
+        String help = "The total number of client requests per client version.";
+        series.labelled("etcd_server_client_requests_total", "counter", help, () -> {
             Map<String, Long> sorted = new TreeMap<>();
             clients.forEach((version, stream, count) -> sorted.put(
                     "client_api_version=\"" + Series.escaped(version) + "\",type=\"" + (stream ? "stream" : "unary")
                             + "\"",
                     count));
-            String help = "The total number of client requests per client version.";
-            Labelled.values(out, "etcd_server_client_requests_total", "counter", help, sorted);
+            return sorted;
         });
     }
 }

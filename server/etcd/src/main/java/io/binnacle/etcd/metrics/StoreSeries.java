@@ -10,6 +10,7 @@ import io.binnacle.member.state.commands.MemberCounts;
 import io.binnacle.mvcc.StoreCounts;
 import io.binnacle.mvcc.watch.WatchCounts;
 import io.binnacle.mvcc.watch.WatchHub;
+import java.util.Map;
 import java.util.TreeMap;
 
 /** Store, database, lease and watcher metrics. */
@@ -23,7 +24,12 @@ final class StoreSeries {
         database(series, member);
         snapshots(series, member.counts());
         leases(series, member.counts());
-        series.family(out -> alarms(out, member.counts()));
+        series.labelled(
+                "etcd_debugging_server_alarms",
+                "gauge",
+                "Alarms for every member in cluster. 1 for 'server_id' label with current ID. "
+                        + "2 for 'alarm_type' label with type of this alarm",
+                () -> alarms(member.counts()));
     }
 
     private static void keys(Series series, LocalMember member) {
@@ -157,9 +163,7 @@ final class StoreSeries {
         series.histogram("etcd_debugging_lease_ttl_total", "Bucketed histogram of lease TTLs.", counts.leaseTtls);
     }
 
-    private static void alarms(StringBuilder out, MemberCounts counts) {
-        String help = "Alarms for every member in cluster. 1 for 'server_id' label with current ID. "
-                + "2 for 'alarm_type' label with type of this alarm";
+    private static Map<String, Long> alarms(MemberCounts counts) {
         TreeMap<String, Long> sorted = new TreeMap<>();
         counts.alarms.forEach((alarm, count) -> {
             AlarmType type = AlarmType.forNumber(alarm.type());
@@ -168,7 +172,7 @@ final class StoreSeries {
                             + Member.hex(alarm.member()) + "\"",
                     count.sum());
         });
-        Labelled.values(out, "etcd_debugging_server_alarms", "gauge", help, sorted);
+        return sorted;
     }
 
     /** Registers the watcher metrics once the watch hub exists. */

@@ -19,8 +19,6 @@ import org.slf4j.spi.LoggingEventBuilder;
 public final class UnexpectedErrors implements Consumer<Throwable>, Series.Family {
 
     private static final Logger LOG = LoggerFactory.getLogger(UnexpectedErrors.class);
-    private static final String NAME = "binnacle_unexpected_errors_total";
-    private static final String RECENT = "binnacle_unexpected_errors_recent";
     private static final long RECENT_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final int LINES_MAX = 10; // per minute
     private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -28,7 +26,10 @@ public final class UnexpectedErrors implements Consumer<Throwable>, Series.Famil
     private static final int PATH_CHARS_MAX = 200;
 
     private final Clock clock;
-    private final LongAdder count = new LongAdder();
+    private final Series series = new Series();
+    private final LongAdder count = series.counter(
+            "binnacle_unexpected_errors_total",
+            "Unexpected errors that aborted a request or an event loop task. See the log for details.");
     private volatile long recentUntilNanos;
     private long minuteStartNanos; // guarded by this, as are the next two
     private int lines;
@@ -38,18 +39,15 @@ public final class UnexpectedErrors implements Consumer<Throwable>, Series.Famil
         this.clock = clock;
         this.minuteStartNanos = clock.nanoTime();
         this.recentUntilNanos = minuteStartNanos;
+        series.gauge(
+                "binnacle_unexpected_errors_recent",
+                "Whether there was such an error in the last hour.",
+                () -> clock.nanoTime() - recentUntilNanos < 0 ? 1 : 0);
     }
 
     @Override
     public void write(StringBuilder out) {
-        Series.head(
-                out,
-                NAME,
-                "counter",
-                "Unexpected errors that aborted a request or an event loop task. See the log for details.");
-        Series.line(out, NAME, "", (double) count.sum());
-        Series.head(out, RECENT, "gauge", "Whether there was such an error in the last hour.");
-        Series.line(out, RECENT, "", clock.nanoTime() - recentUntilNanos < 0 ? 1 : 0);
+        series.write(out);
     }
 
     @Override
