@@ -16,8 +16,6 @@ import io.binnacle.etcd.flags.ConfigFile;
 import io.binnacle.etcd.flags.FlagError;
 import io.binnacle.etcd.flags.Flags;
 import io.binnacle.etcd.flags.OwnFlags;
-import io.binnacle.etcd.log.JournalSocket;
-import io.binnacle.etcd.log.LogError;
 import io.binnacle.etcd.log.LogSettings;
 import io.binnacle.etcd.log.Logs;
 import io.binnacle.etcd.log.Markers;
@@ -60,7 +58,7 @@ public final class Etcd {
     private Etcd() {}
 
     /** Runs until terminated by a signal. */
-    public static void main(String[] arguments) throws LogError {
+    public static void main(String[] arguments) throws ConfigError {
         Parallelism.PROCESS.limitLibraries();
         Thread.setDefaultUncaughtExceptionHandler(Threads.handler(LOG::error)); // for the threads of libraries
         nameProcess();
@@ -78,10 +76,10 @@ public final class Etcd {
     }
 
     /** Takes over the process. Returns once the member serves, and exits if there is none to run. */
-    public static void launch(List<String> arguments, Map<String, String> environment) throws LogError {
+    public static void launch(List<String> arguments, Map<String, String> environment) throws ConfigError {
         Ending ending = Ending.prepared();
         NameCache.disable();
-        setUp(LogSettings.BUILT_IN);
+        Logs.setUp(LogSettings.BUILT_IN);
         Thread.currentThread().setUncaughtExceptionHandler(Threads.handler(Etcd::crashed));
         int code = run(arguments, environment, ending);
         if (code >= 0) System.exit(code);
@@ -129,7 +127,7 @@ public final class Etcd {
         }
         ServerConfig config;
         try {
-            config = configure(flags, environment, Etcd::setUp);
+            config = configure(flags, environment, Logs::setUp);
         } catch (ConfigError wrong) {
             return refused(wrong, arguments);
         }
@@ -155,11 +153,7 @@ public final class Etcd {
     /** Callback that configures logging as soon as the settings are known. */
     @FunctionalInterface
     public interface LogSetUp {
-        void accept(LogSettings settings) throws LogError;
-    }
-
-    private static void setUp(LogSettings settings) throws LogError {
-        Logs.setUp(settings, JournalSocket.SYSTEM);
+        void accept(LogSettings settings) throws ConfigError;
     }
 
     /** Reports the error the way etcd does. */
@@ -203,12 +197,7 @@ public final class Etcd {
         Flags flags = file.isEmpty() ? given : ConfigFile.read(file);
         if (file.isEmpty()) takeEnvironment(flags, environment);
         LogSettings log = LogFlags.settings(flags);
-        try {
-            logs.accept(log);
-        } catch (LogError impossible) {
-            String why = String.valueOf(impossible.getMessage());
-            throw impossible.isPanic() ? ConfigError.panic(why) : new ConfigError(why);
-        }
+        logs.accept(log);
         try {
             flags.takeOldNames((old, now) -> LOG.atWarn()
                     .addKeyValue("flag", "--" + old)
@@ -229,20 +218,12 @@ public final class Etcd {
             return config;
         } catch (ConfigError wrong) {
             if (flags.ofFile()) {
-                backToBuiltIn(logs);
+                // As in etcd, errors in a config file are reported without applying the file's log settings.
+                logs.accept(LogSettings.BUILT_IN);
             } else {
                 warnOfDeprecated(flags);
             }
             throw wrong;
-        }
-    }
-
-    /** As in etcd, errors in a config file are reported without applying the file's log settings. */
-    private static void backToBuiltIn(LogSetUp logs) {
-        try {
-            logs.accept(LogSettings.BUILT_IN);
-        } catch (LogError impossible) {
-            throw new IllegalStateException(impossible);
         }
     }
 

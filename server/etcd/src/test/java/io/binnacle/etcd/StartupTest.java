@@ -13,7 +13,6 @@ import io.binnacle.etcd.flags.EtcdFlags;
 import io.binnacle.etcd.flags.FlagError;
 import io.binnacle.etcd.flags.Flags;
 import io.binnacle.etcd.flags.Flags.Support;
-import io.binnacle.etcd.log.JournalSocket;
 import io.binnacle.etcd.log.LineFormat;
 import io.binnacle.etcd.log.LogSettings;
 import io.binnacle.etcd.log.Logs;
@@ -60,7 +59,7 @@ class StartupTest {
 
     @AfterEach
     void logAsBefore() throws Exception {
-        Logs.setUp(LogSettings.BUILT_IN, JournalSocket.SYSTEM);
+        Logs.setUp(LogSettings.BUILT_IN);
     }
 
     @ParameterizedTest
@@ -119,8 +118,7 @@ class StartupTest {
             Flags flags = Flags.parse(arguments);
             if (flags.helpAsked()) return new Configured("help", null);
             if (flags.strays().isEmpty() && flags.bool("version", false)) return new Configured("version", null);
-            ServerConfig config =
-                    Etcd.configure(flags, environment, settings -> Logs.setUp(settings, JournalSocket.SYSTEM));
+            ServerConfig config = Etcd.configure(flags, environment, settings -> Logs.setUp(settings));
             return new Configured("started", config);
         } catch (FlagError wrong) {
             return new Configured("2 " + wrong.getMessage(), null);

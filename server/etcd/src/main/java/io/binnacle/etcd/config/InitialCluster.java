@@ -1,6 +1,6 @@
 package io.binnacle.etcd.config;
 
-import io.binnacle.etcd.flags.FlagValue;
+import io.binnacle.base.url.MemberUrl;
 import io.binnacle.member.replication.startup.StartError;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -28,8 +28,9 @@ public final class InitialCluster {
             String name = equals < 0 ? entry : entry.substring(0, equals);
             String url = equals < 0 ? "" : entry.substring(equals + 1);
             try {
-                members.computeIfAbsent(name.strip(), each -> new TreeSet<>()).add(FlagValue.checkedUrl(url.strip()));
-            } catch (FlagValue.Invalid invalid) {
+                members.computeIfAbsent(name.strip(), each -> new TreeSet<>())
+                        .add(MemberUrl.of(url).text());
+            } catch (MemberUrl.Invalid invalid) {
                 throw new StartError("error setting up initial cluster: " + invalid.getMessage(), invalid);
             }
         }

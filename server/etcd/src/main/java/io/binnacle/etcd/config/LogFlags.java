@@ -2,7 +2,6 @@ package io.binnacle.etcd.config;
 
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.Flags;
-import io.binnacle.etcd.log.LogError;
 import io.binnacle.etcd.log.LogRotation;
 import io.binnacle.etcd.log.LogSettings;
 import java.util.List;
@@ -41,11 +40,7 @@ public final class LogFlags {
         if (files > 1 || (outputs.size() == 1 && files == 0)) {
             throw new ConfigError("--log-outputs requires a single file path when --log-rotate-config-json is defined");
         }
-        try {
-            return LogRotation.of(flags.text("log-rotation-config-json", LogRotation.DEFAULT_JSON));
-        } catch (LogError invalid) {
-            throw new ConfigError(String.valueOf(invalid.getMessage()));
-        }
+        return LogRotation.of(flags.text("log-rotation-config-json", LogRotation.DEFAULT_JSON));
     }
 
     private static String quoted(List<String> outputs) {

@@ -1,6 +1,7 @@
 package io.binnacle.etcd.flags;
 
 import io.binnacle.base.FileFault;
+import io.binnacle.base.url.MemberUrl;
 import io.binnacle.etcd.flags.FileKey.Group;
 import io.binnacle.etcd.flags.FileKey.Leaf;
 import io.binnacle.etcd.flags.FileKey.Mismatch;
@@ -153,8 +154,8 @@ public final class ConfigFile {
             String text = taken(list[0]);
             if (text.isEmpty()) continue;
             try {
-                values.put(list[0], urls(text));
-            } catch (FlagValue.Invalid invalid) {
+                values.put(list[0], MemberUrl.sorted(List.of(text.split(",", -1)))); // unlike a flag, keeps duplicates
+            } catch (MemberUrl.Invalid invalid) {
                 throw ConfigError.plain("unexpected error setting up " + list[1] + ": " + invalid.getMessage());
             }
         }
@@ -172,13 +173,5 @@ public final class ConfigFile {
 
     private String taken(String flag) {
         return values.remove(flag) instanceof String text ? text : "";
-    }
-
-    /** Sorts the URLs but, unlike the command line, keeps duplicates. */
-    private static List<String> urls(String text) throws FlagValue.Invalid {
-        List<String> urls = new ArrayList<>();
-        for (String url : text.split(",", -1)) urls.add(FlagValue.checkedUrl(url.strip()));
-        urls.sort(null);
-        return urls;
     }
 }

@@ -59,10 +59,12 @@ public enum FlagValue {
         } catch (Malformed wrong) {
             if (this == UINT32) throw new Invalid(String.valueOf(wrong.getMessage()));
             throw new Invalid(wrong.outOfRange() ? "value out of range" : "parse error");
+        } catch (MemberUrl.Invalid wrong) {
+            throw new Invalid(String.valueOf(wrong.getMessage()));
         }
     }
 
-    private Object parse(String word) throws Invalid, Malformed {
+    private Object parse(String word) throws Invalid, Malformed, MemberUrl.Invalid {
         List<String> items = List.of(word.split(",", -1));
         return switch (this) {
             case TEXT, IGNORED -> word;
@@ -91,9 +93,9 @@ public enum FlagValue {
         };
     }
 
-    private static List<String> urls(List<String> items) throws Invalid {
+    private static List<String> urls(List<String> items) throws MemberUrl.Invalid {
         TreeSet<String> urls = new TreeSet<>();
-        for (String url : items) urls.add(checkedUrl(url.strip()));
+        for (String url : items) urls.add(MemberUrl.of(url).text());
         return List.copyOf(urls);
     }
 
@@ -123,14 +125,5 @@ public enum FlagValue {
     /** Whether the flag may appear without a value, meaning true. */
     boolean isBoolean() {
         return this == BOOL || this == IGNORED;
-    }
-
-    /** Validates a URL by etcd's rules and returns its printed form. */
-    public static String checkedUrl(String text) throws Invalid {
-        try {
-            return MemberUrl.of(text).text();
-        } catch (MemberUrl.Invalid invalid) {
-            throw new Invalid(String.valueOf(invalid.getMessage()));
-        }
     }
 }

@@ -6,10 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The local socket of systemd's journal. */
-public record JournalSocket(String path) implements Logs.Journal {
+record JournalSocket(String path) implements Logs.Journal {
 
     /** systemd's standard socket path. */
-    public static final JournalSocket SYSTEM = new JournalSocket("/run/systemd/journal/socket");
+    static final JournalSocket SYSTEM = new JournalSocket("/run/systemd/journal/socket");
 
     @Override
     public String absence() {

@@ -3,6 +3,7 @@ package io.binnacle.etcd.log;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.BadJson;
 import io.binnacle.base.json.Json;
+import io.binnacle.etcd.flags.ConfigError;
 import java.util.Map;
 
 /**
@@ -23,10 +24,10 @@ public record LogRotation(long bytesMax, int daysMax, int backupsMax, boolean lo
     private static final int MEGABYTES_DEFAULT = 100;
 
     /** Parses the flag's value. Unknown keys are ignored, as in etcd. */
-    public static LogRotation of(String json) throws LogError {
+    public static LogRotation of(String json) throws ConfigError {
         Json object = read(json);
         if (object.kind() != Json.Kind.OBJECT && object.kind() != Json.Kind.NULL) {
-            throw new LogError("invalid log rotation config: json: cannot unmarshal " + kind(object)
+            throw new ConfigError("invalid log rotation config: json: cannot unmarshal " + kind(object)
                     + " into Go value of type embed.logRotationConfig");
         }
         int megabytes = number(object, "maxsize");
@@ -38,15 +39,15 @@ public record LogRotation(long bytesMax, int daysMax, int backupsMax, boolean lo
                 bool(object, "compress"));
     }
 
-    private static Json read(String json) throws LogError {
+    private static Json read(String json) throws ConfigError {
         try {
             return Json.parse(Bytes.utf8(json));
         } catch (BadJson wrong) {
-            throw new LogError("improperly formatted log rotation config: " + wrong.text());
+            throw new ConfigError("improperly formatted log rotation config: " + wrong.text());
         }
     }
 
-    private static int number(Json object, String key) throws LogError {
+    private static int number(Json object, String key) throws ConfigError {
         Json value = find(object, key);
         if (value.kind() == Json.Kind.ABSENT || value.kind() == Json.Kind.NULL) return 0;
         Long whole = value.whole();
@@ -54,7 +55,7 @@ public record LogRotation(long bytesMax, int daysMax, int backupsMax, boolean lo
         throw wrongType(value, key, "int");
     }
 
-    private static boolean bool(Json object, String key) throws LogError {
+    private static boolean bool(Json object, String key) throws ConfigError {
         Json value = find(object, key);
         return switch (value.kind()) {
             case ABSENT, NULL -> false;
@@ -72,9 +73,9 @@ public record LogRotation(long bytesMax, int daysMax, int backupsMax, boolean lo
         return found;
     }
 
-    private static LogError wrongType(Json value, String key, String type) {
+    private static ConfigError wrongType(Json value, String key, String type) {
         String shown = kind(value) + (value.kind() == Json.Kind.NUMBER && type.equals("int") ? " " + value.text() : "");
-        return new LogError("invalid log rotation config: json: cannot unmarshal " + shown
+        return new ConfigError("invalid log rotation config: json: cannot unmarshal " + shown
                 + " into Go struct field logRotationConfig.Logger." + key + " of type " + type);
     }
 

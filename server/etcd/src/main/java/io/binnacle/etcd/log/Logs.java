@@ -6,6 +6,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
 import io.binnacle.base.FileFault;
+import io.binnacle.etcd.flags.ConfigError;
 import java.io.FileDescriptor;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -29,15 +30,18 @@ public final class Logs {
     /**
      * Replaces the current logging configuration. As in etcd, the level is validated after the other logging flags.
      *
-     * @param journal systemd's journal; used only if it is a configured output
-     * @throws LogError if an output cannot be opened or the level is unknown; the configuration is then unchanged
+     * @throws ConfigError if an output cannot be opened or the level is unknown; the configuration is then unchanged
      */
-    public static void setUp(LogSettings settings, Journal journal) throws LogError {
+    public static void setUp(LogSettings settings) throws ConfigError {
+        setUp(settings, JournalSocket.SYSTEM);
+    }
+
+    static void setUp(LogSettings settings, Journal journal) throws ConfigError {
         Least least = Least.of(settings.level());
         List<LineOutput> outputs = new ArrayList<>();
         if (settings.outputs().contains(LogSettings.JOURNAL)) {
             if (!journal.absence().isEmpty()) {
-                throw new LogError("can't find journal (" + journal.absence() + ")");
+                throw new ConfigError("can't find journal (" + journal.absence() + ")");
             }
             outputs.add(new JournalStream(journal));
         } else {
@@ -78,7 +82,7 @@ public final class Logs {
     }
 
     /** A connection to systemd's journal. Thread-safe. */
-    public interface Journal {
+    interface Journal {
         /** Go's error message if the journal is unavailable; otherwise empty. */
         String absence();
 
@@ -86,7 +90,7 @@ public final class Logs {
         void send(byte[] datagram) throws IOException;
     }
 
-    private static LineOutput output(String name, @Nullable LogRotation rotation) throws LogError {
+    private static LineOutput output(String name, @Nullable LogRotation rotation) throws ConfigError {
         if (name.equals("stderr") || name.equals(LogSettings.DEFAULT)) {
             return new StandardStream(FileDescriptor.err, () -> System.err);
         }
@@ -99,7 +103,7 @@ public final class Logs {
                             file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.APPEND))
                     : RotatingFile.open(file, rotation);
         } catch (IOException refused) {
-            throw new LogError("open sink \"" + name + "\": open " + name + ": " + FileFault.reason(refused));
+            throw new ConfigError("open sink \"" + name + "\": open " + name + ": " + FileFault.reason(refused));
         }
     }
 
@@ -111,12 +115,12 @@ public final class Logs {
             this.word = word;
         }
 
-        static Least of(String word) throws LogError {
+        static Least of(String word) throws ConfigError {
             String lower = word.toLowerCase(Locale.ROOT);
             if (lower.equals("warning")) return new Least("warn");
             if (!List.of("", "debug", "info", "warn", "error", "dpanic", "panic", "fatal")
                     .contains(lower)) {
-                throw new LogError("unrecognized level: \"" + word + "\"", true);
+                throw ConfigError.panic("unrecognized level: \"" + word + "\"");
             }
             return new Least(lower);
         }

@@ -8,8 +8,6 @@ import io.binnacle.command.Invocation;
 import io.binnacle.command.ShownLine;
 import io.binnacle.etcd.config.TlsFlags;
 import io.binnacle.etcd.flags.ConfigError;
-import io.binnacle.etcd.log.JournalSocket;
-import io.binnacle.etcd.log.LogError;
 import io.binnacle.etcd.log.LogSettings;
 import io.binnacle.etcd.log.Logs;
 import io.binnacle.member.replication.startup.StartError;
@@ -45,7 +43,7 @@ public record ProxyCommand(OutputStream out, PrintStream err, Runnable ready) {
         try {
             check(flags);
             if (flags.bool("debug")) {
-                Logs.setUp(new LogSettings("debug", List.of("stderr"), false, null), JournalSocket.SYSTEM);
+                Logs.setUp(new LogSettings("debug", List.of("stderr"), false, null));
             }
             ProxyProcess proxy = ProxyProcess.start(flags, ShownLine.of(call.line()));
             Runtime.getRuntime()
@@ -53,7 +51,7 @@ public record ProxyCommand(OutputStream out, PrintStream err, Runnable ready) {
                             Threads.platform("proxy", Logs::failedAtExit).unstarted(proxy::close));
             ready.run();
             new CountDownLatch(1).await(); // until a signal terminates the process
-        } catch (ConfigError | LogError | StartError | IOException | GeneralSecurityException refused) {
+        } catch (ConfigError | StartError | IOException | GeneralSecurityException refused) {
             call.err().print(refused.getMessage() + "\n");
             throw CommandFailure.silent(1);
         } catch (InterruptedException stopped) {

@@ -7,7 +7,6 @@ import io.binnacle.etcd.Machine;
 import io.binnacle.etcd.Server;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.flags.Flags;
-import io.binnacle.etcd.log.JournalSocket;
 import io.binnacle.etcd.log.Logs;
 import io.binnacle.etcd.proxy.ProxyCommand;
 import java.io.IOException;
@@ -77,8 +76,7 @@ final class Training {
             for (int number = 0; number < size; number++) {
                 List<String> line = new ArrayList<>(flags);
                 line.addAll(line(directory, number, scheme, peers));
-                ServerConfig config =
-                        Etcd.configure(Flags.parse(line), Map.of(), log -> Logs.setUp(log, JournalSocket.SYSTEM));
+                ServerConfig config = Etcd.configure(Flags.parse(line), Map.of(), log -> Logs.setUp(log));
                 Runnable halt = () -> Runtime.getRuntime().halt(1);
                 members.add(new Server(config, Machine.REAL, line, why -> halt.run(), () -> {}, halt));
             }

@@ -1,8 +1,7 @@
 package io.binnacle.server.boot;
 
 import io.binnacle.etcd.InProcessMember;
-import io.binnacle.etcd.log.JournalSocket;
-import io.binnacle.etcd.log.LogError;
+import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.log.LogSettings;
 import io.binnacle.etcd.log.Logs;
 import java.io.IOException;
@@ -31,8 +30,8 @@ public final class EmbeddedMember implements AutoCloseable {
      */
     public static void log(String level) {
         try {
-            Logs.setUp(new LogSettings(level, List.of("stderr"), false, null), JournalSocket.SYSTEM);
-        } catch (LogError unknown) {
+            Logs.setUp(new LogSettings(level, List.of("stderr"), false, null));
+        } catch (ConfigError unknown) {
             throw new IllegalArgumentException(unknown.getMessage(), unknown);
         }
     }

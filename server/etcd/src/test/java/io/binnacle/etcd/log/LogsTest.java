@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.etcd.ThreadDeaths;
+import io.binnacle.etcd.flags.ConfigError;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryNotEmptyException;
@@ -39,11 +40,11 @@ class LogsTest {
     private Path directory;
 
     @AfterEach
-    void asBefore() throws LogError {
+    void asBefore() throws ConfigError {
         Logs.setUp(LogSettings.BUILT_IN, NO_JOURNAL);
     }
 
-    private Path setUp(String level, boolean console) throws LogError {
+    private Path setUp(String level, boolean console) throws ConfigError {
         Path file = directory.resolve("a.log");
         Logs.setUp(new LogSettings(level, List.of(file.toString()), console, null), NO_JOURNAL);
         return file;
@@ -144,7 +145,7 @@ class LogsTest {
     void anUnknownLevelIsAPanicInEtcd() {
         assertThatThrownBy(() -> setUp("foo", false))
                 .isInstanceOfSatisfying(
-                        LogError.class, error -> assertThat(error.isPanic()).isTrue())
+                        ConfigError.class, error -> assertThat(error.kind()).isEqualTo(ConfigError.Kind.PANIC))
                 .hasMessage("unrecognized level: \"foo\"");
     }
 
