@@ -25,12 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConfigFile {
 
-    /** Settings with no command-line equivalent. */
+    /** A setting with no command-line equivalent. */
     public static final String DISCOVERY_SERVER_NAME = "discovery-config.client.secure.server-name";
-
-    static final String DISCOVERY_LOGIN_TOKEN = "discovery-config.client.auth.token";
-    static final String DISCOVERY_SEND_BYTES = "discovery-config.client.max-request-bytes";
-    static final String DISCOVERY_RECEIVE_BYTES = "discovery-config.client.max-recv-bytes";
 
     private static final String UNMARSHAL = "error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ";
     /** Listed in the order etcd reads them, each with the name etcd uses in error messages. */

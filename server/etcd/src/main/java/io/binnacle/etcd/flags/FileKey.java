@@ -22,15 +22,12 @@ sealed interface FileKey {
      */
     record Leaf(String flag, Kind kind, String goType) implements FileKey {}
 
-    /**
-     * A group of nested keys.
-     *
-     * @param goName unqualified name of the Go struct, used in errors about nested keys
-     */
-    record Group(String goName, String goType, Map<String, FileKey> keys) implements FileKey {
+    /** A group of nested keys. */
+    record Group(String goType, Map<String, FileKey> keys) implements FileKey {
 
-        public Group {
-            keys = Map.copyOf(keys);
+        /** The unqualified name of the Go struct, used in errors about nested keys. */
+        String goName() {
+            return goType.substring(goType.indexOf('.') + 1);
         }
     }
 

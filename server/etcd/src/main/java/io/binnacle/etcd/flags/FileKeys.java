@@ -1,5 +1,6 @@
 package io.binnacle.etcd.flags;
 
+import io.binnacle.base.Check;
 import io.binnacle.etcd.flags.FileKey.Group;
 import io.binnacle.etcd.flags.FileKey.Kind;
 import io.binnacle.etcd.flags.FileKey.Leaf;
@@ -51,7 +52,7 @@ final class FileKeys {
                 "peer-transport-security",
                 security("peer"),
                 "socket-options",
-                socket(),
+                new Group("transport.SocketOpts", flags("socket-", "reuse-port", "reuse-address")),
                 "discovery-config",
                 discovery());
         for (Definition definition : EtcdFlags.all().values()) {
@@ -86,7 +87,7 @@ final class FileKeys {
             case INT -> new Leaf(name, Kind.SIGNED, name.equals("quota-backend-bytes") ? "int64" : "int");
             case UINT -> new Leaf(name, Kind.UNSIGNED, UINT64.contains(name) ? "uint64" : "uint");
             case UINT32 -> new Leaf(name, Kind.UNSIGNED32, "uint32");
-            case DURATION -> duration(name);
+            case DURATION -> new Leaf(name, Kind.SIGNED, DURATION);
             case WORDS -> texts(name);
             case TEXTS -> name.equals("host-whitelist") ? text(name) : texts(name);
             case V2_STAGES -> new Leaf(name, Kind.TEXT, "config.V2DeprecationEnum");
@@ -106,84 +107,43 @@ final class FileKeys {
         return new Leaf(flag, Kind.BOOL, "bool");
     }
 
-    private static Leaf duration(String flag) {
-        return new Leaf(flag, Kind.SIGNED, DURATION);
+    /** The keys that stand for the flags of the same names with this prefix. */
+    private static Map<String, FileKey> flags(String prefix, String... names) {
+        Map<String, FileKey> keys = new HashMap<>();
+        for (String name : names)
+            keys.put(name, leaf(Check.present(EtcdFlags.all().get(prefix + name))));
+        return keys;
     }
 
     private static Group security(String side) {
-        boolean peer = side.equals("peer");
-        String prefix = peer ? "peer-" : "";
-        Map<String, FileKey> keys = new HashMap<>();
-        for (String name : List.of("cert-file", "key-file", "client-cert-file", "client-key-file", "trusted-ca-file")) {
-            keys.put(name, text(prefix + name));
-        }
-        keys.put("client-cert-auth", bool(prefix + "client-cert-auth"));
-        keys.put("auto-tls", bool(prefix + "auto-tls"));
+        String prefix = side.equals("peer") ? "peer-" : "";
+        Map<String, FileKey> keys =
+                flags(prefix, "cert-file", "key-file", "client-cert-file", "client-key-file", "trusted-ca-file");
+        keys.putAll(flags(prefix, "client-cert-auth", "auto-tls"));
         keys.put("allowed-cn", texts(side + "-cert-allowed-cn"));
         keys.put("allowed-hostname", texts(side + "-cert-allowed-hostname"));
         keys.put("skip-client-san-verification", bool(side + "-skip-client-san-verification"));
-        return new Group("securityConfig", "embed.securityConfig", keys);
-    }
-
-    private static Group socket() {
-        return new Group(
-                "SocketOpts",
-                "transport.SocketOpts",
-                Map.of("reuse-port", bool("socket-reuse-port"), "reuse-address", bool("socket-reuse-address")));
+        return new Group("embed.securityConfig", keys);
     }
 
     private static Group discovery() {
-        Group secure = new Group(
-                "SecureConfig",
-                "clientv3.SecureConfig",
-                Map.of(
-                        "cert",
-                        text("discovery-cert"),
-                        "key",
-                        text("discovery-key"),
-                        "cacert",
-                        text("discovery-cacert"),
-                        "server-name",
-                        text(ConfigFile.DISCOVERY_SERVER_NAME),
-                        "insecure-transport",
-                        bool("discovery-insecure-transport"),
-                        "insecure-skip-tls-verify",
-                        bool("discovery-insecure-skip-tls-verify")));
-        Group auth = new Group(
-                "AuthConfig",
-                "clientv3.AuthConfig",
-                Map.of(
-                        "username",
-                        text("discovery-user"),
-                        "password",
-                        text("discovery-password"),
-                        "token",
-                        text(ConfigFile.DISCOVERY_LOGIN_TOKEN)));
-        Group client = new Group(
-                "ConfigSpec",
-                "clientv3.ConfigSpec",
-                Map.of(
-                        "endpoints",
-                        texts("discovery-endpoints"),
-                        "request-timeout",
-                        duration("discovery-request-timeout"),
-                        "dial-timeout",
-                        duration("discovery-dial-timeout"),
-                        "keepalive-time",
-                        duration("discovery-keepalive-time"),
-                        "keepalive-timeout",
-                        duration("discovery-keepalive-timeout"),
-                        "max-request-bytes",
-                        new Leaf(ConfigFile.DISCOVERY_SEND_BYTES, Kind.SIGNED, "int"),
-                        "max-recv-bytes",
-                        new Leaf(ConfigFile.DISCOVERY_RECEIVE_BYTES, Kind.SIGNED, "int"),
-                        "secure",
-                        secure,
-                        "auth",
-                        auth));
-        return new Group(
-                "DiscoveryConfig",
-                "v3discovery.DiscoveryConfig",
-                Map.of("token", text("discovery-token"), "client", client));
+        var secure = flags("discovery-", "cert", "key", "cacert", "insecure-transport", "insecure-skip-tls-verify");
+        secure.put("server-name", text(ConfigFile.DISCOVERY_SERVER_NAME));
+
+        var auth = flags("discovery-", "password");
+        auth.put("username", text("discovery-user"));
+        auth.put("token", text("discovery-config.client.auth.token"));
+
+        var client = flags(
+                "discovery-", "endpoints", "request-timeout", "dial-timeout", "keepalive-time", "keepalive-timeout");
+        for (String limit : List.of("max-request-bytes", "max-recv-bytes")) {
+            client.put(limit, new Leaf("discovery-config.client." + limit, Kind.SIGNED, "int"));
+        }
+        client.put("secure", new Group("clientv3.SecureConfig", secure));
+        client.put("auth", new Group("clientv3.AuthConfig", auth));
+
+        var all = flags("discovery-", "token");
+        all.put("client", new Group("clientv3.ConfigSpec", client));
+        return new Group("v3discovery.DiscoveryConfig", all);
     }
 }
