@@ -1,5 +1,6 @@
 package io.binnacle.etcd.discovery;
 
+import io.binnacle.client.etcd.RpcFailure;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The operations needed from the etcd that acts as a new cluster's discovery service. Single-threaded; every call
  * blocks.
  */
-public interface Registry extends AutoCloseable {
+public interface Registry {
 
     /**
      * A key-value pair.
@@ -24,31 +25,17 @@ public interface Registry extends AutoCloseable {
      */
     record Entries(List<Entry> all, long revision) {}
 
-    /** The service did not respond or rejected the request. */
-    final class Unanswered extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        /** Takes the service's error message, or the reason it did not respond. */
-        public Unanswered(String why) {
-            super(why);
-        }
-    }
-
     /** The value of a key; null if the key does not exist. */
     @Nullable
-    String value(String key) throws Unanswered, InterruptedException;
+    String value(String key) throws RpcFailure;
 
-    Entries entries(String prefix) throws Unanswered, InterruptedException;
+    Entries entries(String prefix) throws RpcFailure;
 
-    void put(String key, String value) throws Unanswered, InterruptedException;
+    void put(String key, String value) throws RpcFailure;
 
     /**
      * Watches a prefix from a revision, passing each change to {@code enough} until it returns true. A deletion is an
      * entry without a value.
      */
-    void follow(String prefix, long from, Predicate<Entry> enough) throws Unanswered, InterruptedException;
-
-    /** Disconnects from the service. */
-    @Override
-    void close();
+    void follow(String prefix, long from, Predicate<Entry> enough) throws RpcFailure, InterruptedException;
 }

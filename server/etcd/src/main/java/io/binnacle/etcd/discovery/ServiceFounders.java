@@ -1,9 +1,9 @@
 package io.binnacle.etcd.discovery;
 
 import io.binnacle.base.text.GoDuration;
+import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.etcd.discovery.Registry.Entries;
 import io.binnacle.etcd.discovery.Registry.Entry;
-import io.binnacle.etcd.discovery.Registry.Unanswered;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -112,18 +112,18 @@ public final class ServiceFounders {
                     if (at >= size - 1) throw new Refused("discovery: cluster is full");
                 }
                 return size;
-            } catch (Unanswered unanswered) {
+            } catch (RpcFailure unanswered) {
                 backOff("cluster status check");
             }
         }
     }
 
-    private int size() throws Refused, Unanswered, InterruptedException {
+    private int size() throws Refused, RpcFailure {
         String key = REGISTRY + token + "/_config/size";
         @Nullable String value;
         try {
             value = registry.value(key);
-        } catch (Unanswered unanswered) {
+        } catch (RpcFailure unanswered) {
             line(LOG.atWarn())
                     .addKeyValue("clusterSizeKey", key)
                     .addKeyValue("error", unanswered.getMessage())
@@ -135,11 +135,11 @@ public final class ServiceFounders {
         return Integer.parseInt(value);
     }
 
-    private void readMembers() throws Unanswered, InterruptedException {
+    private void readMembers() throws RpcFailure {
         Entries entries;
         try {
             entries = registry.entries(membersKey());
-        } catch (Unanswered unanswered) {
+        } catch (RpcFailure unanswered) {
             line(LOG.atWarn())
                     .addKeyValue("membersKeyPrefix", membersKey())
                     .addKeyValue("error", unanswered.getMessage())
@@ -179,7 +179,7 @@ public final class ServiceFounders {
                         .addKeyValue("memberInfo", self)
                         .log("register member itself successfully");
                 return;
-            } catch (Unanswered unanswered) {
+            } catch (RpcFailure unanswered) {
                 line(LOG.atWarn())
                         .addKeyValue("memberKey", ownKey)
                         .addKeyValue("error", unanswered.getMessage())
@@ -199,7 +199,7 @@ public final class ServiceFounders {
                 add(entry);
                 return members.size() >= size;
             });
-        } catch (Unanswered failed) {
+        } catch (RpcFailure failed) {
             pause.seconds(1); // service lost; the retry skips entries already seen
             return;
         }

@@ -3,6 +3,8 @@ package io.binnacle.etcd.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.base.Code;
+import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.etcd.discovery.ServiceFounders.Refused;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,22 +73,22 @@ class ServiceFoundersTest {
         private long revision = 1;
         private int unanswered;
 
-        private void answer() throws Unanswered {
+        private void answer() throws RpcFailure {
             if (unanswered > 0) {
                 unanswered--;
-                throw new Unanswered("context deadline exceeded");
+                throw new RpcFailure(Code.DEADLINE_EXCEEDED, "context deadline exceeded");
             }
         }
 
         @Override
-        public @Nullable String value(String key) throws Unanswered {
+        public @Nullable String value(String key) throws RpcFailure {
             answer();
             Entry entry = entries.get(key);
             return entry == null ? null : entry.value();
         }
 
         @Override
-        public Entries entries(String prefix) throws Unanswered {
+        public Entries entries(String prefix) throws RpcFailure {
             answer();
             return new Entries(
                     entries.values().stream()
@@ -96,7 +98,7 @@ class ServiceFoundersTest {
         }
 
         @Override
-        public void put(String key, String value) throws Unanswered {
+        public void put(String key, String value) throws RpcFailure {
             answer();
             revision++;
             Entry old = entries.get(key);
@@ -104,16 +106,13 @@ class ServiceFoundersTest {
         }
 
         @Override
-        public void follow(String prefix, long from, Predicate<Entry> enough) throws Unanswered {
+        public void follow(String prefix, long from, Predicate<Entry> enough) throws RpcFailure {
             for (String[] next : coming) {
                 put(next[0], next[1]);
                 Entry entry = entries.get(next[0]);
                 if (entry != null && enough.test(entry)) return;
             }
-            throw new Unanswered("nobody else comes");
+            throw new RpcFailure(Code.DEADLINE_EXCEEDED, "nobody else comes");
         }
-
-        @Override
-        public void close() {}
     }
 }
