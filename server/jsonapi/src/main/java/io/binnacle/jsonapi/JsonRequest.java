@@ -1,6 +1,8 @@
 package io.binnacle.jsonapi;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.base.Bytes;
@@ -8,11 +10,13 @@ import io.binnacle.base.Check;
 import io.binnacle.base.json.BadJson;
 import io.binnacle.base.json.JsonText;
 import io.binnacle.base.json.JsonValues;
-import io.binnacle.jsonapi.RequestShape.Field;
 import java.util.ArrayDeque;
 import java.util.Base64;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,13 +26,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class JsonRequest {
 
+    private static final Map<Descriptor, Map<String, FieldDescriptor>> FIELDS = new ConcurrentHashMap<>();
+
     private final JsonText text;
     private final ProtoWriter out = new ProtoWriter(256);
     private final Deque<Frame> frames = new ArrayDeque<>();
 
     /** A message being parsed. */
     private static final class Frame {
-        final RequestShape shape;
+        final Map<String, FieldDescriptor> fields;
         final long opened; // for the writer; unused in the outermost message
         long seen; // bit set of fields
 
@@ -36,10 +42,10 @@ final class JsonRequest {
         OneofDescriptor chosen; // no message here has two oneofs
 
         @Nullable
-        Field list; // the repeated field being read
+        FieldDescriptor list; // the repeated field being read
 
-        Frame(RequestShape shape, long opened) {
-            this.shape = shape;
+        Frame(Descriptor type, long opened) {
+            this.fields = FIELDS.computeIfAbsent(type, JsonRequest::fieldsByName);
             this.opened = opened;
         }
     }
@@ -53,13 +59,24 @@ final class JsonRequest {
      *
      * @throws BadJson with the client-facing error if the value does not match the type
      */
-    static Bytes parse(RequestShape type, Bytes json) throws BadJson {
+    static Bytes parse(Descriptor type, Bytes json) throws BadJson {
         JsonRequest request = new JsonRequest(json);
         request.message(type);
         return request.out.take();
     }
 
-    private void message(RequestShape type) throws BadJson {
+    /** A type's fields by both names that JSON may use: lowerCamel and as declared. */
+    private static Map<String, FieldDescriptor> fieldsByName(Descriptor type) {
+        Check.that(type.getFields().size() <= Long.SIZE, "too many fields in %s", type.getFullName());
+        Map<String, FieldDescriptor> byName = new HashMap<>();
+        for (FieldDescriptor field : type.getFields()) {
+            byName.putIfAbsent(field.getName(), field);
+            byName.put(field.getJsonName(), field);
+        }
+        return byName;
+    }
+
+    private void message(Descriptor type) throws BadJson {
         open(type, 0);
         while (!frames.isEmpty()) {
             Frame frame = frames.getLast();
@@ -76,7 +93,7 @@ final class JsonRequest {
         }
     }
 
-    private void open(RequestShape type, long opened) throws BadJson {
+    private void open(Descriptor type, long opened) throws BadJson {
         if (text.peek() != '{') throw unexpected();
         text.take();
         frames.addLast(new Frame(type, opened));
@@ -87,7 +104,7 @@ final class JsonRequest {
         return text.syntax(at, "unexpected token " + text.token());
     }
 
-    private void element(Frame frame, Field list, int next) throws BadJson {
+    private void element(Frame frame, FieldDescriptor list, int next) throws BadJson {
         if (next == ']') {
             text.take();
             frame.list = null;
@@ -99,26 +116,27 @@ final class JsonRequest {
     private void field(Frame frame) throws BadJson {
         int at = text.position();
         String name = text.string();
-        Field field = frame.shape.field(name);
+        FieldDescriptor field = frame.fields.get(name);
         if (field == null) {
             text.skipValue();
             return;
         }
         String raw = text.since(at);
-        if ((frame.seen & field.bit()) != 0) throw text.error(at, "duplicate field " + raw);
-        frame.seen |= field.bit();
+        long bit = 1L << field.getIndex();
+        if ((frame.seen & bit) != 0) throw text.error(at, "duplicate field " + raw);
+        frame.seen |= bit;
         int next = text.peek();
         if (next == 'n') {
             text.token(); // null is treated as absent
             return;
         }
-        if (field.repeated()) {
+        if (field.isRepeated()) {
             if (next != '[') throw unexpected();
             text.take();
             frame.list = field;
             return;
         }
-        OneofDescriptor oneof = field.oneof();
+        OneofDescriptor oneof = field.getRealContainingOneof();
         if (oneof != null) {
             if (frame.chosen != null) {
                 throw text.error(at, "error parsing " + raw + ", oneof " + oneof.getFullName() + " is already set");
@@ -128,69 +146,70 @@ final class JsonRequest {
         value(field);
     }
 
-    private void value(Field field) throws BadJson {
-        RequestShape message = field.message();
-        if (message == null) {
-            scalar(field);
+    private void value(FieldDescriptor field) throws BadJson {
+        if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
+            open(field.getMessageType(), out.beginLong(field.getNumber()));
         } else {
-            open(message, out.beginLong(field.number()));
+            scalar(field);
         }
     }
 
-    private void scalar(Field field) throws BadJson {
+    private void scalar(FieldDescriptor field) throws BadJson {
         int next = text.peek();
         int at = text.position();
-        boolean read = switch (field.descriptor().getType()) {
+        boolean read = switch (field.getType()) {
             case BOOL -> bool(field, next);
             case INT32, INT64, UINT32, UINT64 -> number(field, next);
             case ENUM -> enumeration(field, next);
             case STRING -> next == '"' && bytes(field, Bytes.utf8(text.string()));
             case BYTES -> next == '"' && base64(field);
             case DOUBLE, FLOAT, FIXED32, FIXED64, SFIXED32, SFIXED64, SINT32, SINT64, GROUP, MESSAGE ->
-                throw new Check.BrokenInvariant(
-                        "unsupported request field type " + field.descriptor().getType());
+                throw new Check.BrokenInvariant("unsupported request field type " + field.getType());
         };
         if (read) return;
         text.seek(at);
-        String kind = field.descriptor().getType().name().toLowerCase(Locale.ROOT);
+        String kind = field.getType().name().toLowerCase(Locale.ROOT);
         String raw = text.token();
-        throw text.error(
-                at, "invalid value for " + kind + " field " + field.descriptor().getJsonName() + ": " + raw);
+        throw text.error(at, "invalid value for " + kind + " field " + field.getJsonName() + ": " + raw);
     }
 
-    private boolean bool(Field field, int next) throws BadJson {
+    private boolean bool(FieldDescriptor field, int next) throws BadJson {
         if (next != 't' && next != 'f') return false;
         text.token();
         varint(field, next == 't' ? 1 : 0);
         return true;
     }
 
-    private boolean number(Field field, int next) throws BadJson {
+    private boolean number(FieldDescriptor field, int next) throws BadJson {
         if (next != '"' && next != '-' && (next < '0' || next > '9')) return false;
         String digits = next == '"' ? JsonNumber.within(text.string()) : text.token();
         String whole = digits == null ? null : JsonNumber.whole(digits);
-        Long value =
-                whole == null ? null : JsonNumber.read(whole, field.descriptor().getType());
+        Long value = whole == null ? null : JsonNumber.read(whole, field.getType());
         if (value == null) return false;
         varint(field, value);
         return true;
     }
 
-    private boolean enumeration(Field field, int next) throws BadJson {
+    private boolean enumeration(FieldDescriptor field, int next) throws BadJson {
         if (next == '"') {
-            EnumValueDescriptor value = field.values().findValueByName(text.string());
+            EnumValueDescriptor value = field.getEnumType().findValueByName(text.string());
             if (value != null) varint(field, value.getNumber()); // an unknown name is treated as absent
             return true;
         }
         return number(field, next);
     }
 
-    private void varint(Field field, long value) {
-        if (value != 0 || field.keepsZero()) out.varintField(field.number(), value);
+    /** Whether a zero value must be written because it differs from an absent field. */
+    private static boolean keepsZero(FieldDescriptor field) {
+        return field.isRepeated() || field.hasPresence();
     }
 
-    private boolean bytes(Field field, Bytes value) {
-        if (!value.isEmpty() || field.keepsZero()) out.bytesField(field.number(), value);
+    private void varint(FieldDescriptor field, long value) {
+        if (value != 0 || keepsZero(field)) out.varintField(field.getNumber(), value);
+    }
+
+    private boolean bytes(FieldDescriptor field, Bytes value) {
+        if (!value.isEmpty() || keepsZero(field)) out.bytesField(field.getNumber(), value);
         return true;
     }
 
@@ -198,7 +217,7 @@ final class JsonRequest {
      * Decodes base64 as Go does: either alphabet but not a mix, padded if and only if the length is a multiple of four,
      * with line breaks ignored.
      */
-    private boolean base64(Field field) throws BadJson {
+    private boolean base64(FieldDescriptor field) throws BadJson {
         String given = text.string();
         boolean padded = given.length() % 4 == 0;
         boolean forUrls = given.indexOf('-') >= 0 || given.indexOf('_') >= 0;

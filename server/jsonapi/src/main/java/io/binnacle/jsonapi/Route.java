@@ -1,5 +1,6 @@
 package io.binnacle.jsonapi;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import io.binnacle.api.wire.ApiDescriptors;
 import io.binnacle.base.Check;
@@ -16,7 +17,7 @@ import java.util.Map;
  */
 record Route(RpcMethod method, List<RpcObserver.MethodObserver> observers) {
 
-    RequestShape request() {
+    Descriptor request() {
         return Shapes.of(method).request;
     }
 
@@ -25,7 +26,7 @@ record Route(RpcMethod method, List<RpcObserver.MethodObserver> observers) {
     }
 
     /** Made at the first JSON request, since descriptors are slow to load and most members never get one. */
-    private record Shapes(RequestShape request, AnswerShape answer) {
+    private record Shapes(Descriptor request, AnswerShape answer) {
         private static final Map<String, Shapes> BY_METHOD = all();
 
         static Shapes of(RpcMethod method) {
@@ -37,7 +38,7 @@ record Route(RpcMethod method, List<RpcObserver.MethodObserver> observers) {
             for (MethodDescriptor method : ApiDescriptors.methods()) {
                 all.put(
                         method.getFullName(),
-                        new Shapes(RequestShape.of(method.getInputType()), AnswerShape.of(method.getOutputType())));
+                        new Shapes(method.getInputType(), AnswerShape.of(method.getOutputType())));
             }
             return all;
         }

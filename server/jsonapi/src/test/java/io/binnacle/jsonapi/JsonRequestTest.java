@@ -131,7 +131,7 @@ class JsonRequestTest {
     void deepNestingNeedsNoStack() throws Exception {
         int levels = 3_000;
         String json = "{\"success\":[{\"request_txn\":".repeat(levels) + "{}" + "}]}".repeat(levels);
-        Bytes message = JsonRequest.parse(RequestShape.of(TxnRequest.getDescriptor()), Bytes.utf8(json));
+        Bytes message = JsonRequest.parse(TxnRequest.getDescriptor(), Bytes.utf8(json));
         int depth = 0;
         ProtoReader reader = new ProtoReader(message);
         while (reader.next() != 0) {
@@ -150,7 +150,7 @@ class JsonRequestTest {
     }
 
     private static Message parse(Message type, String json) throws Exception {
-        Bytes message = JsonRequest.parse(RequestShape.of(type.getDescriptorForType()), Bytes.utf8(json));
+        Bytes message = JsonRequest.parse(type.getDescriptorForType(), Bytes.utf8(json));
         return type.newBuilderForType().mergeFrom(message.toByteArray()).build();
     }
 
@@ -159,8 +159,7 @@ class JsonRequestTest {
     }
 
     private static void refused(String json, Charset charset, String why) {
-        assertThatThrownBy(() -> JsonRequest.parse(
-                        RequestShape.of(PutRequest.getDescriptor()), Bytes.of(json.getBytes(charset))))
+        assertThatThrownBy(() -> JsonRequest.parse(PutRequest.getDescriptor(), Bytes.of(json.getBytes(charset))))
                 .as(json)
                 .isInstanceOf(BadJson.class)
                 .hasMessage(why);
