@@ -6,12 +6,12 @@ import io.binnacle.base.Bytes;
 import io.binnacle.jsonapi.MessageJson;
 import io.binnacle.proxy.grpc.GrpcProxy;
 import io.binnacle.rpc.Call;
-import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.ForwardingCall;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.RpcMethod;
-import io.binnacle.rpc.Status;
+import io.binnacle.rpc.TappedReceiver;
 import java.util.List;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +34,14 @@ final class CallLog {
         MethodDescriptor described = GrpcProxy.described(method);
         return method.handledBy(call -> {
             LoggedCall logged = new LoggedCall(call, method, described.getOutputType());
-            return new LoggedReceiver(method.handler().start(logged), call, method, described.getInputType());
+            Consumer<Bytes> received = message -> log(
+                    "received payload logged as grpc.request.content field",
+                    "grpc.request.content",
+                    method,
+                    call,
+                    described.getInputType(),
+                    message);
+            return new TappedReceiver(method.handler().start(logged), received, unused -> {});
         });
     }
 
@@ -46,37 +53,6 @@ final class CallLog {
                 .addKeyValue("grpc.method", method.method())
                 .addKeyValue("peer.address", call.remoteAddress())
                 .log(text);
-    }
-
-    private record LoggedReceiver(CallReceiver to, Call call, RpcMethod method, Descriptor type)
-            implements CallReceiver {
-
-        @Override
-        public void message(Bytes message) {
-            log(
-                    "received payload logged as grpc.request.content field",
-                    "grpc.request.content",
-                    method,
-                    call,
-                    type,
-                    message);
-            to.message(message);
-        }
-
-        @Override
-        public void halfClose() {
-            to.halfClose();
-        }
-
-        @Override
-        public void cancelled(Status why) {
-            to.cancelled(why);
-        }
-
-        @Override
-        public void writable() {
-            to.writable();
-        }
     }
 
     private record LoggedCall(Call delegate, RpcMethod rpc, Descriptor type) implements ForwardingCall {

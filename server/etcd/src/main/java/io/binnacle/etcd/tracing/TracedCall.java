@@ -9,6 +9,7 @@ import io.binnacle.rpc.ForwardingCall;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
+import io.binnacle.rpc.TappedReceiver;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanBuilder;
 import io.opentelemetry.api.trace.SpanKind;
@@ -73,32 +74,7 @@ final class TracedCall implements ForwardingCall, CallTrace {
             span.setAttribute("server.port", Long.parseLong(local.substring(colon + 1)));
         }
         TracedCall traced = new TracedCall(call, work, span, parent);
-        return new Receiver(traced, method.handler().start(traced));
-    }
-
-    /** Detects when the call is ended by something other than the service. */
-    private record Receiver(TracedCall call, CallReceiver delegate) implements CallReceiver {
-
-        @Override
-        public void message(Bytes message) {
-            delegate.message(message);
-        }
-
-        @Override
-        public void halfClose() {
-            delegate.halfClose();
-        }
-
-        @Override
-        public void cancelled(Status why) {
-            call.over(why);
-            delegate.cancelled(why);
-        }
-
-        @Override
-        public void writable() {
-            delegate.writable();
-        }
+        return new TappedReceiver(method.handler().start(traced), unused -> {}, traced::over);
     }
 
     @Override

@@ -10,12 +10,12 @@ import io.binnacle.member.serving.admission.Identities;
 import io.binnacle.member.state.commands.Identity;
 import io.binnacle.member.state.credentials.PasswordAsker;
 import io.binnacle.rpc.Call;
-import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.ForwardingCall;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
+import io.binnacle.rpc.TappedReceiver;
 import io.binnacle.tls.HostNames;
 import java.security.cert.X509Certificate;
 import java.util.LinkedHashMap;
@@ -70,7 +70,7 @@ final class CallAudit {
         String label = method.method().replaceAll("(?<=.)(?=[A-Z][a-z])", "-").toLowerCase(Locale.ROOT);
         return method.handledBy(call -> {
             Followed followed = new Followed(call, method.method(), label);
-            return new Receiver(followed, method.handler().start(followed));
+            return new TappedReceiver(method.handler().start(followed), followed::received, followed::judge);
         });
     }
 
@@ -179,30 +179,6 @@ final class CallAudit {
             return WatchRequest.decode(message) instanceof WatchRequest.Create;
         } catch (ProtoFormatException malformed) {
             return false; // the service refuses it
-        }
-    }
-
-    private record Receiver(Followed call, CallReceiver service) implements CallReceiver {
-        @Override
-        public void message(Bytes message) {
-            call.received(message);
-            service.message(message);
-        }
-
-        @Override
-        public void halfClose() {
-            service.halfClose();
-        }
-
-        @Override
-        public void cancelled(Status why) {
-            call.judge(why);
-            service.cancelled(why);
-        }
-
-        @Override
-        public void writable() {
-            service.writable();
         }
     }
 }
