@@ -1,9 +1,9 @@
 package io.binnacle.tls;
 
+import io.binnacle.base.url.IpLiterals;
 import java.io.ByteArrayInputStream;
 import java.math.BigInteger;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -15,6 +15,7 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPrivateKey;
 import java.security.spec.ECGenParameterSpec;
+import java.security.spec.RSAKeyGenParameterSpec;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -22,16 +23,18 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates X.509 certificates (RFC 5280) with elliptic curve keys, either self-signed or signed by another
+ * Generates X.509 certificates (RFC 5280) with elliptic curve or RSA keys, either self-signed or signed by another
  * certificate, for servers that have no certificate configured. The JDK can only read certificates.
  */
 public final class CertificateMaker {
 
-    private static final Pattern IP = Pattern.compile("[0-9.]+|[0-9a-fA-F:]*:[0-9a-fA-F:.]*");
+    /** Asks for an RSA key in place of a curve's. */
+    public static final String RSA = "RSA";
+
+    private static final int RSA_BITS = 2048;
     private static final byte[] TRUE = {(byte) 0xff};
     private static final DateTimeFormatter UTC = DateTimeFormatter.ofPattern("yyMMddHHmmss'Z'");
     private static final DateTimeFormatter GENERALIZED = DateTimeFormatter.ofPattern("yyyyMMddHHmmss'Z'");
@@ -75,14 +78,12 @@ public final class CertificateMaker {
         }
     }
 
-    /**
-     * The digest that other implementations expect for a signing key's size, and the ASN.1 OID of ECDSA with that
-     * digest.
-     */
+    /** The signature that other implementations expect for a signing key's kind and size, with its ASN.1 OID. */
     private enum Signing {
-        SHA256("1.2.840.10045.4.3.2"),
-        SHA384("1.2.840.10045.4.3.3"),
-        SHA512("1.2.840.10045.4.3.4");
+        SHA256withECDSA("1.2.840.10045.4.3.2"),
+        SHA384withECDSA("1.2.840.10045.4.3.3"),
+        SHA512withECDSA("1.2.840.10045.4.3.4"),
+        SHA256withRSA("1.2.840.113549.1.1.11");
 
         private final String oid;
 
@@ -95,22 +96,26 @@ public final class CertificateMaker {
         }
 
         static Signing by(PrivateKey key) {
-            int bits = ((ECPrivateKey) key).getParams().getOrder().bitLength();
-            return bits <= 256 ? SHA256 : bits <= 384 ? SHA384 : SHA512;
+            if (!(key instanceof ECPrivateKey elliptic)) return SHA256withRSA;
+            int bits = elliptic.getParams().getOrder().bitLength();
+            return bits <= 256 ? SHA256withECDSA : bits <= 384 ? SHA384withECDSA : SHA512withECDSA;
         }
     }
 
     /**
      * Generates a key and its certificate.
      *
-     * @param curve the curve name, such as {@code secp521r1}
+     * @param curve the curve name, such as {@code secp521r1}, or {@link #RSA}
      * @param issuer the signer; null for a self-signed certificate
      */
     public static Made make(
             Subject subject, String curve, Instant from, Instant to, @Nullable Made issuer, SecureRandom random)
             throws GeneralSecurityException {
-        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-        generator.initialize(new ECGenParameterSpec(curve), random);
+        boolean rsa = curve.equals(RSA);
+        KeyPairGenerator generator = KeyPairGenerator.getInstance(rsa ? RSA : "EC");
+        generator.initialize(
+                rsa ? new RSAKeyGenParameterSpec(RSA_BITS, RSAKeyGenParameterSpec.F4) : new ECGenParameterSpec(curve),
+                random);
         KeyPair pair = generator.generateKeyPair();
         PrivateKey signer = issuer == null ? pair.getPrivate() : issuer.key;
         Signing signing = Signing.by(signer);
@@ -127,7 +132,7 @@ public final class CertificateMaker {
                 name,
                 pair.getPublic().getEncoded(),
                 Der.of(0xa3, Der.of(Der.SEQUENCE, extensions(subject))));
-        Signature signature = Signature.getInstance(signing + "withECDSA");
+        Signature signature = Signature.getInstance(signing.name());
         signature.initSign(signer, random);
         signature.update(body);
         byte[] whole = Der.of(Der.SEQUENCE, body, signing.algorithm(), Der.bits(signature.sign()));
@@ -154,7 +159,7 @@ public final class CertificateMaker {
                 : Der.text(Der.GENERALIZED_TIME, GENERALIZED.format(utc));
     }
 
-    private static byte[] extensions(Subject subject) throws GeneralSecurityException {
+    private static byte[] extensions(Subject subject) {
         List<byte[]> all = new ArrayList<>();
         // digitalSignature, keyEncipherment and, for a CA, cRLSign; keyCertSign if it signs other certificates rather
         // than being used directly
@@ -180,13 +185,9 @@ public final class CertificateMaker {
         return Der.of(Der.SEQUENCE, Der.oid(oid), marked, Der.of(Der.OCTETS, value));
     }
 
-    private static byte[] alternative(String host) throws GeneralSecurityException {
-        if (!IP.matcher(host).matches()) return Der.text(0x82, host);
-        try {
-            return Der.of(0x87, InetAddress.getByName(host).getAddress()); // an IP literal, so no DNS lookup
-        } catch (UnknownHostException malformed) {
-            throw new GeneralSecurityException("no address: " + host, malformed);
-        }
+    private static byte[] alternative(String host) {
+        InetAddress address = IpLiterals.parseOrNull(host);
+        return address == null ? Der.text(HostNames.DNS, host) : Der.of(HostNames.IP, address.getAddress());
     }
 
     private static String pem(String label, byte[] der) {

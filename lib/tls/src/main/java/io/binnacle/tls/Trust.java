@@ -7,14 +7,26 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.function.Supplier;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.jspecify.annotations.Nullable;
 
 /** Whose certificates a TLS client accepts. */
 public final class Trust {
     private Trust() {}
+
+    /** A context that presents the certificate which {@code own} gives at each handshake, or none. */
+    public static SSLContext context(@Nullable Supplier<CertifiedKey> own, TrustManager[] trust)
+            throws GeneralSecurityException {
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(own == null ? null : new KeyManager[] {new OwnKey(own)}, trust, null);
+        return context;
+    }
 
     /**
      * Accepts the chains that etcd accepts with these CAs, which each handshake reloads. The caller must check the host

@@ -59,7 +59,7 @@ public final class Training {
      * Runs the training commands. The first argument is a scratch directory, which is created if missing and is not
      * cleaned up.
      */
-    public static void main(String[] arguments) throws IOException, GeneralSecurityException, InterruptedException {
+    public static void main(String[] arguments) throws IOException, GeneralSecurityException {
         NameCache.disable();
         try (TrainingServer server = new TrainingServer()) {
             for (String form : FORMS) {
@@ -68,8 +68,8 @@ public final class Training {
             }
             helpAndErrors(server);
         }
-        TrainingTls tls = TrainingTls.make(Path.of(arguments[0]));
-        if (tls != null) overTls(tls);
+        overTls(TrainingTls.make(Path.of(arguments[0])));
+        Interrupts.ended(0); // as every command does
     }
 
     private static void keyCommands(TrainingServer server, String form) {

@@ -3,14 +3,12 @@ package io.binnacle.client.etcd;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Console;
 import io.binnacle.tls.Authorities;
-import io.binnacle.tls.OwnKey;
 import io.binnacle.tls.RotatingKey;
 import io.binnacle.tls.Trust;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.util.function.BiConsumer;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
@@ -50,9 +48,7 @@ public record TlsSettings(boolean configured, String certificate, String key, St
      */
     public SSLContext context(Console console, BiConsumer<String, String> warn) throws CommandFailure {
         try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(certificate.isEmpty() ? null : keys(console, warn), trust(console, warn), null);
-            return context;
+            return Trust.context(certificate.isEmpty() ? null : own(console, warn), trust(console, warn));
         } catch (IOException e) {
             throw CommandFailure.of(UNUSABLE_EXIT, "tls: " + e.getMessage());
         } catch (GeneralSecurityException e) {
@@ -60,14 +56,13 @@ public record TlsSettings(boolean configured, String certificate, String key, St
         }
     }
 
-    private KeyManager[] keys(Console console, BiConsumer<String, String> warn)
+    private RotatingKey own(Console console, BiConsumer<String, String> warn)
             throws IOException, GeneralSecurityException {
-        RotatingKey own = new RotatingKey(
+        return new RotatingKey(
                 console.file(certificate),
                 console.file(key),
                 unused -> {},
                 reason -> warn.accept(RotatingKey.WARNING, reason));
-        return new KeyManager[] {new OwnKey(own)};
     }
 
     private TrustManager[] trust(Console console, BiConsumer<String, String> warn)

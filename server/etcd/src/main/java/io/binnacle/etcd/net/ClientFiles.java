@@ -2,7 +2,6 @@ package io.binnacle.etcd.net;
 
 import io.binnacle.rpc.TlsDialSettings;
 import io.binnacle.tls.Authorities;
-import io.binnacle.tls.OwnKey;
 import io.binnacle.tls.RotatingKey;
 import io.binnacle.tls.Trust;
 import java.io.IOException;
@@ -10,7 +9,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import javax.net.ssl.KeyManager;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,10 +44,10 @@ public record ClientFiles(String certificate, String key, String authorities, bo
 
     private SSLContext context(Authorities trusted, RotatingKey.Rule rule)
             throws IOException, GeneralSecurityException {
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(
-                certificate.isEmpty() ? null : keys(rule), unchecked ? Trust.everybody() : Trust.of(trusted), null);
-        return context;
+        Consumer<String> warn = reason -> warn(RotatingKey.WARNING, "cert-file", certificate, reason);
+        return Trust.context(
+                certificate.isEmpty() ? null : new RotatingKey(Path.of(certificate), Path.of(key), rule, warn),
+                unchecked ? Trust.everybody() : Trust.of(trusted));
     }
 
     /** Returns the equivalent TLS settings for HTTP connections. */
@@ -66,15 +65,6 @@ public record ClientFiles(String certificate, String key, String authorities, bo
 
     public static List<X509Certificate> certificates(String file) throws IOException, GeneralSecurityException {
         return Authorities.in(Path.of(file), unused -> {}).current();
-    }
-
-    private KeyManager[] keys(RotatingKey.Rule rule) throws IOException, GeneralSecurityException {
-        RotatingKey own = new RotatingKey(
-                Path.of(certificate),
-                Path.of(key),
-                rule,
-                reason -> warn(RotatingKey.WARNING, "cert-file", certificate, reason));
-        return new KeyManager[] {new OwnKey(own)};
     }
 
     private static void warn(String message, String field, String file, String reason) {

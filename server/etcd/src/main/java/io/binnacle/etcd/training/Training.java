@@ -55,7 +55,6 @@ final class Training {
 
     private static void trainCertificates(Path directory) throws Exception {
         TrainingTls tls = TrainingTls.make(directory.resolve("tls"));
-        if (tls == null) return;
         List<String> flags = new ArrayList<>();
         for (String side : List.of("", "peer-")) {
             flags.add("--" + side + "cert-file=" + tls.certificate());
