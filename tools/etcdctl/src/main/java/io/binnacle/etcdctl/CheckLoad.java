@@ -28,6 +28,21 @@ final class CheckLoad implements AutoCloseable {
     private static final long STEP_NANOS = 30_000_000_000L;
     private static final int KEY_NUMBER_BYTES = 8;
 
+    /** What {@code --load} names: the rate of {@code check perf}, and the keys of {@code check datascale}. */
+    record Workload(int clients, int perSecond, int keys) {
+
+        static Workload of(Invocation call) throws CommandFailure {
+            String name = call.flags().string("load");
+            return switch (name) {
+                case "s", "small" -> new Workload(50, 150, 10_000);
+                case "m", "medium" -> new Workload(200, 1_000, 100_000);
+                case "l", "large" -> new Workload(500, 8_000, 1_000_000);
+                case "xl", "xLarge" -> new Workload(1_000, 15_000, 3_000_000);
+                default -> throw Exits.badFeature("unknown load option " + name);
+            };
+        }
+    }
+
     private final Session session;
     private final Invocation call;
     private final String prefix;

@@ -3,6 +3,7 @@ package io.binnacle.etcdctl;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Invocation;
 import io.binnacle.command.Output;
+import io.binnacle.etcdctl.CheckLoad.Workload;
 import java.util.Locale;
 
 /** {@code check perf}: writes for a minute and reports whether performance was adequate. */
@@ -14,19 +15,10 @@ final class CheckPerf {
     private static final double SLOWEST_MAX = 0.5;
     private static final double DEVIATION_MAX = 0.1;
 
-    private record Workload(int perSecond, int clients) {}
-
     private CheckPerf() {}
 
     static void run(Invocation call) throws CommandFailure, InterruptedException {
-        Workload load = switch (call.flags().string("load")) {
-            case "s", "small" -> new Workload(150, 50);
-            case "m", "medium" -> new Workload(1_000, 200);
-            case "l", "large" -> new Workload(8_000, 500);
-            case "xl", "xLarge" -> new Workload(15_000, 1_000);
-            default ->
-                throw Exits.badFeature("unknown load option " + call.flags().string("load"));
-        };
+        Workload load = Workload.of(call);
         String prefix = call.flags().string("prefix");
         try (Session session = Session.open(call)) {
             CheckLoad.checkUnused(session, prefix, "'etcdctl del --prefix " + prefix + "'");

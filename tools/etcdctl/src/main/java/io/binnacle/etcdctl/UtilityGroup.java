@@ -57,28 +57,16 @@ final class UtilityGroup {
     }
 
     static Command check() {
-        Flag autoCompact = Flag.bool("auto-compact", "Compact storage with last revision after test is finished.");
-        Flag autoDefrag = Flag.bool("auto-defrag", "Defragment storage after test is finished.");
         return CommandTable.parent("check", "commands for checking properties of the etcd cluster", HEADING)
                 .children(
                         new Command("perf [options]", "Check the performance of the etcd cluster")
-                                .flags(
-                                        autoCompact,
-                                        autoDefrag,
-                                        Flag.of(
-                                                        FlagType.STRING,
-                                                        "load",
-                                                        "s",
-                                                        "The performance check's workload model. Accepted workloads:"
-                                                            + " s(small), m(medium), l(large), xl(xLarge). Different"
-                                                            + " workload models use different configurations in terms"
-                                                            + " of number of clients and expected throughput.")
-                                                .offering("small", "medium", "large", "xLarge"),
-                                        Flag.of(
-                                                FlagType.STRING,
-                                                "prefix",
-                                                "/etcdctl-check-perf/",
-                                                "The prefix for writing the performance check's keys."))
+                                .flags(loadFlags(
+                                        "The performance check's workload model. Accepted workloads:"
+                                                + " s(small), m(medium), l(large), xl(xLarge). Different"
+                                                + " workload models use different configurations in terms"
+                                                + " of number of clients and expected throughput.",
+                                        "/etcdctl-check-perf/",
+                                        "The prefix for writing the performance check's keys."))
                                 .runs(CheckPerf::run),
                         new Command(
                                         "datascale [options]",
@@ -87,25 +75,24 @@ final class UtilityGroup {
                                 .describes(
                                         "If no endpoint is provided, localhost will be used. If multiple endpoints are"
                                                 + " provided, first endpoint will be used.")
-                                .flags(
-                                        autoCompact,
-                                        autoDefrag,
-                                        Flag.of(
-                                                        FlagType.STRING,
-                                                        "load",
-                                                        "s",
-                                                        "The datascale check's workload model. Accepted workloads:"
-                                                                + " s(small), m(medium), l(large), xl(xLarge)")
-                                                .offering("small", "medium", "large", "xLarge"),
-                                        Flag.of(
-                                                FlagType.STRING,
-                                                "prefix",
-                                                "/etcdctl-check-datascale/",
-                                                "The prefix for writing the datascale check's keys."))
+                                .flags(loadFlags(
+                                        "The datascale check's workload model. Accepted workloads:"
+                                                + " s(small), m(medium), l(large), xl(xLarge)",
+                                        "/etcdctl-check-datascale/",
+                                        "The prefix for writing the datascale check's keys."))
                                 .runs(CheckDatascale::run),
                         new Command("takeover", "Check whether the cluster can be moved to Binnacle member by member")
                                 .hide() // the help text must match etcd's exactly
                                 .runs(CheckTakeover::run));
+    }
+
+    private static Flag[] loadFlags(String loadUsage, String prefix, String prefixUsage) {
+        return new Flag[] {
+            Flag.bool("auto-compact", "Compact storage with last revision after test is finished."),
+            Flag.bool("auto-defrag", "Defragment storage after test is finished."),
+            Flag.of(FlagType.STRING, "load", "s", loadUsage).offering("small", "medium", "large", "xLarge"),
+            Flag.of(FlagType.STRING, "prefix", prefix, prefixUsage)
+        };
     }
 
     static Command completion() {

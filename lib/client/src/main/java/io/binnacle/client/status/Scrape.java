@@ -49,7 +49,7 @@ public final class Scrape {
     }
 
     /** Reads the page of any program. */
-    static Scrape parse(String page) {
+    public static Scrape parse(String page) {
         Scrape scrape = new Scrape();
         page.lines().map(LINE::matcher).filter(Matcher::matches).forEach(scrape::add);
         return scrape;
