@@ -68,11 +68,7 @@ final class ClientSide {
 
     /** Binds the client URLs without accepting connections yet. */
     void bind(
-            List<RpcMethod> methods,
-            WiredMember wired,
-            List<String> commandLine,
-            Offload offload,
-            ClientListeners.Binding binding)
+            List<RpcMethod> methods, WiredMember wired, List<String> commandLine, Offload offload, List<RpcServer> open)
             throws StartError, IOException {
         ClientHttp http = http(methods, wired, commandLine, offload);
         List<String> webUrls = webUrls();
@@ -80,9 +76,9 @@ final class ClientSide {
                 config.network().listenClientUrls(),
                 () -> port(methods, webUrls.isEmpty() ? http : null),
                 tls,
-                binding,
+                open,
                 NO_CERTIFICATE);
-        apart = ClientListeners.bind(webUrls, () -> port(List.of(), http), tls, binding, NO_CERTIFICATE);
+        apart = ClientListeners.bind(webUrls, () -> port(List.of(), http), tls, open, NO_CERTIFICATE);
     }
 
     /** Drops the gRPC clients, or takes them again. Call from any thread that was started after {@link #bind}. */
@@ -148,7 +144,9 @@ final class ClientSide {
 
     /** Configures a client port. gRPC is off if there are no methods, and HTTP is off if there is no handler. */
     private RpcServer.Builder port(List<RpcMethod> methods, @Nullable ClientHttp http) {
-        RpcServer.Builder builder = RpcServer.builder(loops).limits(shares.clients());
+        RpcServer.Builder builder = RpcServer.builder(loops)
+                .reusePort(config.network().socketReusePort())
+                .limits(shares.clients());
         if (http != null) builder = builder.http(http);
         return builder.methods(methods)
                 .observer(metrics.rpc())
@@ -188,15 +186,16 @@ final class ClientSide {
     }
 
     /** Binds the metrics URLs and starts serving them immediately. */
-    void serveMetrics(Offload offload, ClientListeners.Binding binding) throws StartError, IOException {
+    void serveMetrics(Offload offload, List<RpcServer> open) throws StartError, IOException {
         if (config.network().listenMetricsUrls().isEmpty()) return;
         ClientListeners metricsOnly = ClientListeners.bind(
                 config.network().listenMetricsUrls(),
                 () -> RpcServer.builder(loops)
+                        .reusePort(config.network().socketReusePort())
                         .limits(shares.metrics())
                         .http(ClientHttp.metricsPort(member, metrics, offload)),
                 tls,
-                binding,
+                open,
                 "client TLS key/cert (--cert-file, --key-file) must be provided for metrics secure url");
         metricsOnly.encrypt();
         metricsOnly.serveQuietly();

@@ -134,13 +134,14 @@ final class PeerSide {
     }
 
     /** Binds the peer URLs without accepting connections yet. */
-    ClientListeners bind(WiredMember wired, ClientListeners.Binding binding) throws StartError, IOException {
+    ClientListeners bind(WiredMember wired, List<RpcServer> open) throws StartError, IOException {
         Supplier<RpcServer.Builder> port = () -> RpcServer.builder(loops)
+                .reusePort(config.network().socketReusePort())
                 .limits(shares.peers())
                 .config(RpcConfig.defaults().withBodySilence(silenceNanos()))
                 .http(routes(wired.peerRoutes()));
         try {
-            listeners = ClientListeners.bind(config.network().listenPeerUrls(), port, tls, binding, NO_CERTIFICATE);
+            listeners = ClientListeners.bind(config.network().listenPeerUrls(), port, tls, open, NO_CERTIFICATE);
             return listeners;
         } catch (StartError refused) {
             LOG.atError().addKeyValue("error", refused.getMessage()).log("creating peer listener failed");

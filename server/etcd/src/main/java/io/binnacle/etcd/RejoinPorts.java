@@ -55,13 +55,12 @@ record RejoinPorts(ServerConfig config, RpcLoops loops, HostShares shares, TlsSi
             throws StartError, IOException {
         ClientListeners listeners = ClientListeners.bind(
                 urls,
-                () -> RpcServer.builder(loops).limits(limits).http(handler),
+                () -> RpcServer.builder(loops)
+                        .reusePort(config.network().socketReusePort())
+                        .limits(limits)
+                        .http(handler),
                 tls,
-                (builder, some) -> {
-                    open.add(ClientListeners.bound(
-                            builder.reusePort(config.network().socketReusePort()), some));
-                    return open.getLast();
-                },
+                open,
                 "cannot listen on TLS for %s without a key and a certificate");
         listeners.encrypt();
         listeners.shed(true);

@@ -135,8 +135,8 @@ public final class Server implements AutoCloseable {
                     wired,
                     commandLine,
                     offload,
-                    this::bind);
-            this.peers = peerSide.bind(wired, this::bind);
+                    listeners);
+            this.peers = peerSide.bind(wired, listeners);
             meetPeers(restarted && !member.raft().filter().isEmpty()); // a rejoin has emptied it
 
             if (audit != null) audit.start();
@@ -144,7 +144,7 @@ public final class Server implements AutoCloseable {
             BootDefragmentation.begin(member, config.once().defragMegabytes());
             logPeers("serving peer traffic");
             clientTls.announce();
-            clients.serveMetrics(offload, this::bind);
+            clients.serveMetrics(offload, listeners);
             logServing();
             wired.publish();
             done = true;
@@ -242,13 +242,6 @@ public final class Server implements AutoCloseable {
                 .addKeyValue("listen-client-urls", config.network().listenClientUrls())
                 .addKeyValue("listen-metrics-urls", config.network().listenMetricsUrls())
                 .log("now serving peer/client/metrics");
-    }
-
-    private RpcServer bind(RpcServer.Builder builder, List<String> urls) throws StartError, IOException {
-        RpcServer server =
-                ClientListeners.bound(builder.reusePort(config.network().socketReusePort()), urls);
-        listeners.add(server);
-        return server;
     }
 
     /** An event loop survives an exception unless it shows that the database is unreadable. */

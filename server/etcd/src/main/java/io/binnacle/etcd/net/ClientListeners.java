@@ -31,13 +31,6 @@ public final class ClientListeners {
         BOTH
     }
 
-    /** Binds a server and handles a port that is already in use. */
-    @FunctionalInterface
-    public interface Binding {
-        /** Binds the server and registers it for shutdown. */
-        RpcServer bind(RpcServer.Builder builder, List<String> urls) throws StartError, IOException;
-    }
-
     /**
      * Defers TLS setup until the member starts accepting clients, so that bad files are detected at the same stage as
      * in etcd.
@@ -63,10 +56,11 @@ public final class ClientListeners {
      * Binds all URLs.
      *
      * @param builder supplies the server configuration, without encryption; called once per scheme
+     * @param open gets each server as soon as it is bound, so that the caller can close it even after a failure
      * @param missing error message for a TLS URL without a certificate, with a placeholder for the URL
      */
     public static ClientListeners bind(
-            List<String> urls, Supplier<RpcServer.Builder> builder, TlsSide tls, Binding binding, String missing)
+            List<String> urls, Supplier<RpcServer.Builder> builder, TlsSide tls, List<RpcServer> open, String missing)
             throws StartError, IOException {
         for (String url : urls) {
             if (Addresses.isSecure(url) && !tls.hasCertificate()) throw new StartError(missing.formatted(url));
@@ -79,13 +73,14 @@ public final class ClientListeners {
                 all.encryptions.put(kind.getKey(), encryption);
                 described = described.encryption(encryption);
             }
-            all.servers.put(kind.getKey(), binding.bind(described, kind.getValue()));
+            open.add(bound(described, kind.getValue()));
+            all.servers.put(kind.getKey(), open.getLast());
         }
         return all;
     }
 
     /** Binds the URLs, reporting a failure with Go's error message. */
-    public static RpcServer bound(RpcServer.Builder builder, List<String> urls) throws StartError, IOException {
+    static RpcServer bound(RpcServer.Builder builder, List<String> urls) throws StartError, IOException {
         List<SocketAddress> addresses = Addresses.of(urls);
         try {
             return builder.bind(addresses);

@@ -77,7 +77,7 @@ final class ProxyProcess implements AutoCloseable {
     private final RpcLoops loops;
     private final HostShares shares;
     private final List<Runnable> endings = new ArrayList<>(); // component shutdown actions, in start order
-    private @Nullable RpcServer server;
+    private final List<RpcServer> listeners = new ArrayList<>(); // that of the clients comes first
 
     private ProxyProcess(FlagValues flags) {
         this.flags = flags;
@@ -157,7 +157,7 @@ final class ProxyProcess implements AutoCloseable {
                         .observer(rpc)
                         .config(limits()),
                 tls,
-                this::bind,
+                listeners,
                 NO_CERTIFICATE);
         LOG.atInfo().addKeyValue("address", listen).log("listening for gRPC proxy client requests");
         tls.announce();
@@ -180,7 +180,7 @@ final class ProxyProcess implements AutoCloseable {
                 List.of(url(Addresses.isSecure(metricsUrl), address)),
                 () -> RpcServer.builder(loops).limits(shares.metrics()).http(http),
                 tls,
-                this::bind,
+                listeners,
                 NO_CERTIFICATE);
         apart.encrypt();
         apart.serveQuietly();
@@ -196,16 +196,6 @@ final class ProxyProcess implements AutoCloseable {
         for (int round = 0; round < GREETINGS_MAX && !GrpcProxy.trouble(cluster).isEmpty(); round++) {
             LOG.debug("the cluster is not responding yet");
         }
-    }
-
-    private RpcServer bind(RpcServer.Builder builder, List<String> urls) throws StartError, IOException {
-        RpcServer bound = ClientListeners.bound(builder, urls);
-        if (server == null) {
-            server = bound;
-        } else {
-            endings.add(bound::close);
-        }
-        return bound;
     }
 
     private static String url(boolean secure, String address) throws StartError {
@@ -337,11 +327,14 @@ final class ProxyProcess implements AutoCloseable {
     /** Gives in-flight calls a short grace period to finish. */
     @Override
     public void close() {
-        if (server != null) {
-            server.shutdownGracefully(DRAIN_NANOS_MAX)
+        if (!listeners.isEmpty()) {
+            listeners
+                    .getFirst()
+                    .shutdownGracefully(DRAIN_NANOS_MAX)
                     .completeOnTimeout(null, 2 * DRAIN_NANOS_MAX, TimeUnit.NANOSECONDS)
                     .join();
         }
+        listeners.forEach(RpcServer::close);
         endings.reversed().forEach(Runnable::run);
         certificates.close();
         loops.close();
