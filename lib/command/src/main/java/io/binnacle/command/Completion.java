@@ -27,6 +27,13 @@ public record Completion(Command root, ProgramStyle style) {
         }
     }
 
+    /** The command that prints a program's script for a shell. */
+    public static Command command(String program, String summary) {
+        return new Command("completion [bash|zsh|fish|powershell]", summary)
+                .word(SHELLS)
+                .runs(call -> call.out().print(script(call.arguments().getFirst(), program)));
+    }
+
     public static String script(String shell, String program) {
         try (InputStream in = Completion.class.getResourceAsStream("completion." + shell)) {
             if (in == null) throw new IllegalArgumentException("no script for " + shell);
@@ -64,15 +71,13 @@ public record Completion(Command root, ProgramStyle style) {
             flags(command, last, found);
             return Directive.NO_FILES;
         }
-        List<String> given = FlagParser.withoutFlags(command, before);
+        boolean isFirst = FlagParser.firstPlain(command, before) < 0;
         if (!command.words().isEmpty()) {
-            command.words().stream()
-                    .filter(w -> given.isEmpty() && w.startsWith(last))
-                    .forEach(found::add);
+            command.words().stream().filter(w -> isFirst && w.startsWith(last)).forEach(found::add);
             return Directive.NO_FILES;
         }
         if (command.children().isEmpty()) return Directive.DEFAULT;
-        if (given.isEmpty()) {
+        if (isFirst) {
             command.listed().stream()
                     .filter(c -> c.name().startsWith(last))
                     .forEach(c -> found.add(c.name() + "\t" + c.summary()));

@@ -105,42 +105,25 @@ public final class FlagParser {
     record Resolved(Command command, List<String> words) {}
 
     static Resolved resolve(Command from, List<String> words) {
-        List<String> plain = withoutFlags(from, words);
-        Command child = plain.isEmpty() ? null : from.child(plain.getFirst());
-        return child == null ? new Resolved(from, words) : resolve(child, without(from, words, plain.getFirst()));
+        int at = firstPlain(from, words);
+        Command child = at < 0 ? null : from.child(words.get(at));
+        if (child == null) return new Resolved(from, words);
+        List<String> rest = new ArrayList<>(words);
+        rest.remove(at);
+        return resolve(child, rest);
     }
 
-    /** The non-flag arguments, as far as they can be identified before the command is resolved. */
-    static List<String> withoutFlags(Command command, List<String> words) {
-        List<String> plain = new ArrayList<>();
-        int at = 0;
-        while (at < words.size()) {
-            String word = words.get(at++);
-            if (word.equals("--")) break;
+    /** The index of the first word that is no flag, as far as that shows before the command is resolved; or -1. */
+    static int firstPlain(Command command, List<String> words) {
+        for (int at = 0; at < words.size() && !words.get(at).equals("--"); at++) {
+            String word = words.get(at);
             if (takesNext(command, word)) {
-                if (words.size() - at <= 1) break;
                 at++;
             } else if (!word.isEmpty() && !word.startsWith("-")) {
-                plain.add(word);
+                return at;
             }
         }
-        return plain;
-    }
-
-    /** The arguments with the first occurrence of this command name removed. */
-    private static List<String> without(Command command, List<String> words, String name) {
-        List<String> rest = new ArrayList<>(words);
-        for (int at = 0; at < rest.size(); at++) {
-            String word = rest.get(at);
-            if (word.equals("--")) return rest;
-            if (takesNext(command, word)) {
-                at++;
-            } else if (!word.startsWith("-") && word.equals(name)) {
-                rest.remove(at);
-                return rest;
-            }
-        }
-        return rest;
+        return -1;
     }
 
     private static boolean takesNext(Command command, String word) {

@@ -88,8 +88,8 @@ public final class Program {
         }
         FlagParser.Resolved resolved = FlagParser.resolve(root, line);
         Command command = resolved.command();
-        List<String> plain = FlagParser.withoutFlags(command, resolved.words());
-        if (command == root && !plain.isEmpty()) return unknown(plain.getFirst(), console);
+        int stray = command == root ? FlagParser.firstPlain(root, line) : -1;
+        if (stray >= 0) return unknown(line.get(stray), console);
         try {
             execute(FlagParser.parse(command, resolved.words(), line, console));
             return 0;

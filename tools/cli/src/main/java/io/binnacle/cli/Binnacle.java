@@ -101,11 +101,7 @@ public final class Binnacle {
                                 .runs(call -> call.out()
                                         .line("binnacle version: " + Release.running())
                                         .line("etcd version: " + Release.ETCD)),
-                        new Command("completion [bash|zsh|fish|powershell]", "Prints a completion script")
-                                .word(Completion.SHELLS)
-                                .runs(call -> call.out()
-                                        .print(Completion.script(
-                                                call.arguments().getFirst(), "binnacle"))));
+                        Completion.command("binnacle", "Prints a completion script"));
     }
 
     /** All of etcdctl's flags are taken, so that one alias or one set of variables serves both programs. */

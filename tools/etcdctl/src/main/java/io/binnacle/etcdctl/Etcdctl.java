@@ -4,7 +4,6 @@ import io.binnacle.base.Release;
 import io.binnacle.client.dns.NameCache;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.command.Command;
-import io.binnacle.command.Completion;
 import io.binnacle.command.Console;
 import io.binnacle.command.Invocation;
 import io.binnacle.command.NativeLine;
@@ -45,9 +44,5 @@ public final class Etcdctl {
                 .line("The following options can be passed to any command:")
                 .line("")
                 .print(Program.globalFlags(CommandTable.root()));
-    }
-
-    static void completion(Invocation call) {
-        call.out().print(Completion.script(call.arguments().getFirst(), "etcdctl"));
     }
 }

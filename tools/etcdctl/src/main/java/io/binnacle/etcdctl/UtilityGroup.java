@@ -96,7 +96,7 @@ final class UtilityGroup {
     }
 
     static Command completion() {
-        return new Command("completion [bash|zsh|fish|powershell]", "Generate completion script")
+        return Completion.command("etcdctl", "Generate completion script")
                 .describes("""
                     To load completions:
 
@@ -137,9 +137,7 @@ final class UtilityGroup {
                       PS> etcdctl completion powershell > etcdctl.ps1
                       # and source this file from your PowerShell profile.\
                     """)
-                .group(HEADING)
-                .word(Completion.SHELLS)
-                .runs(Etcdctl::completion);
+                .group(HEADING);
     }
 
     static Command options() {

@@ -59,11 +59,7 @@ public final class Etcdutl {
                                         .line("etcdutl version: " + Release.ETCD)
                                         .line("API version: " + API_VERSION)
                                         .line("Binnacle: " + Release.running())),
-                        new Command("completion [bash|zsh|fish|powershell]", "Generate completion script")
-                                .word(Completion.SHELLS)
-                                .runs(call -> call.out()
-                                        .print(Completion.script(
-                                                call.arguments().getFirst(), "etcdutl"))),
+                        Completion.command("etcdutl", "Generate completion script"),
                         migrate(),
                         takeover());
     }
