@@ -2,11 +2,10 @@ package io.binnacle.base.url;
 
 import io.binnacle.base.text.GoQuote;
 import io.binnacle.base.url.MemberUrl.Invalid;
+import java.util.List;
 
 /** IPv6 literals as written between brackets, with an optional zone. */
 final class Ip6Literal {
-
-    private static final int GROUPS = 8;
 
     private Ip6Literal() {}
 
@@ -26,30 +25,12 @@ final class Ip6Literal {
         return isIp4(text) || isIp6(text);
     }
 
+    /** The JDK also takes longer groups, and leading zeros in a final IPv4 address. */
     private static boolean isIp6(String text) {
-        int gap = text.indexOf("::");
-        if (gap < 0) return groups(text) == GROUPS;
-        String before = text.substring(0, gap);
-        String after = text.substring(gap + 2);
-        int first = before.isEmpty() ? 0 : before.indexOf('.') >= 0 ? -1 : groups(before);
-        int last = after.isEmpty() ? 0 : groups(after);
-        return first >= 0 && last >= 0 && first + last < GROUPS;
-    }
-
-    /** The number of 16-bit groups in the text, or -1 if it is malformed. A trailing IPv4 address counts as two. */
-    private static int groups(String text) {
-        String[] parts = text.split(":", -1);
-        int count = 0;
-        for (int at = 0; at < parts.length; at++) {
-            if (at == parts.length - 1 && isIp4(parts[at])) {
-                count += 2;
-            } else if (parts[at].matches("[0-9a-fA-F]{1,4}")) {
-                count++;
-            } else {
-                return -1;
-            }
-        }
-        return count;
+        List<String> groups = List.of(text.split(":", -1));
+        return groups.size() > 1
+                && groups.stream().allMatch(group -> group.matches("[0-9a-fA-F]{0,4}") || isIp4(group))
+                && IpLiterals.parseOrNull(text) != null;
     }
 
     private static boolean isIp4(String text) {

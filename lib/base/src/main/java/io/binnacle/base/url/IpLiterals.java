@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads and writes IP addresses as Go does. */
 public final class IpLiterals {
 
-    private static final Pattern IPV4 = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}");
+    private static final String OCTET = "(25[0-5]|2[0-4][0-9]|[01]?[0-9]?[0-9])";
+    private static final Pattern IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
     private static final Pattern LITERAL = Pattern.compile(IPV4 + "|[0-9a-fA-F:]*:[0-9a-fA-F:.]*");
 
     private IpLiterals() {}
@@ -31,17 +32,9 @@ public final class IpLiterals {
     public static InetAddress parse(String literal) {
         try {
             // In brackets, the JDK does not take it for a name.
-            if (!IPV4.matcher(literal).matches()) {
-                return InetAddress.getByName(literal.startsWith("[") ? literal : "[" + literal + "]");
-            }
-            String[] parts = literal.split("\\.", -1);
-            byte[] bytes = new byte[parts.length];
-            for (int index = 0; index < parts.length; index++) {
-                int part = Integer.parseInt(parts[index]);
-                if (part > 255) throw new UnknownHostException(literal);
-                bytes[index] = (byte) part;
-            }
-            return InetAddress.getByAddress(bytes);
+            boolean unmistakable =
+                    literal.startsWith("[") || IPV4.matcher(literal).matches();
+            return InetAddress.getByName(unmistakable ? literal : "[" + literal + "]");
         } catch (UnknownHostException malformed) {
             throw new IllegalArgumentException("not an IP address: " + literal, malformed);
         }
