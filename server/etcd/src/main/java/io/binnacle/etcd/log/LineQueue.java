@@ -4,8 +4,6 @@ import io.binnacle.base.Threads;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 
@@ -31,10 +29,7 @@ final class LineQueue {
     private final LineOutput output;
     private final LongFunction<byte[]> missingLine;
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition arrived = lock.newCondition();
-    private final Condition written = lock.newCondition();
-    // Guarded by the lock.
+    // Guarded by this.
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
     private long waitingBytes;
     private long given;
@@ -63,66 +58,48 @@ final class LineQueue {
     }
 
     /** Queues a line, which must not be modified afterwards. */
-    void put(byte[] line) {
-        lock.lock();
-        try {
-            BooleanSupplier room = () -> waiting.isEmpty() || waitingBytes + line.length <= BYTES_MAX;
-            if (!room.getAsBoolean()) {
-                long began = System.nanoTime();
-                await(room, patienceNanos);
-                patienceNanos -= System.nanoTime() - began;
-            }
-            if (!room.getAsBoolean()) {
-                missing++;
-                return;
-            }
-            waiting.add(new Waiting(missing, line));
-            missing = 0;
-            waitingBytes += line.length;
-            given++;
-            arrived.signal();
-        } finally {
-            lock.unlock();
+    synchronized void put(byte[] line) {
+        BooleanSupplier room = () -> waiting.isEmpty() || waitingBytes + line.length <= BYTES_MAX;
+        if (!room.getAsBoolean()) {
+            long began = System.nanoTime();
+            await(room, patienceNanos);
+            patienceNanos -= System.nanoTime() - began;
         }
+        if (!room.getAsBoolean()) {
+            missing++;
+            return;
+        }
+        waiting.add(new Waiting(missing, line));
+        missing = 0;
+        waitingBytes += line.length;
+        given++;
+        notifyAll();
     }
 
     /** Waits, up to the timeout, until all previously queued lines have been written or have failed. */
-    void flush(long nanosMax) {
-        lock.lock();
-        try {
-            long until = given;
-            await(() -> done >= until, nanosMax);
-        } finally {
-            lock.unlock();
-        }
+    synchronized void flush(long nanosMax) {
+        long until = given;
+        await(() -> done >= until, nanosMax);
     }
 
-    /** Waits uninterruptibly and returns false on timeout. The caller must hold the lock. */
-    private boolean await(BooleanSupplier enough, long nanosMax) {
+    /** Waits uninterruptibly, up to the timeout. */
+    private synchronized void await(BooleanSupplier enough, long nanosMax) {
         boolean interrupted = false;
         long start = System.nanoTime();
-        long left = nanosMax;
-        while (!enough.getAsBoolean() && left > 0) {
+        for (long left = nanosMax; left > 0 && !enough.getAsBoolean(); left = nanosMax - (System.nanoTime() - start)) {
             try {
-                left = written.awaitNanos(left);
+                TimeUnit.NANOSECONDS.timedWait(this, left);
             } catch (InterruptedException cause) {
                 interrupted = true;
-                left = nanosMax - (System.nanoTime() - start);
             }
         }
         if (interrupted) Thread.currentThread().interrupt();
-        return enough.getAsBoolean();
     }
 
     /** Stops the thread once it has drained the queue, waiting up to the timeout for that. */
-    void close(long nanosMax) {
-        lock.lock();
-        try {
-            closed = true;
-            arrived.signal();
-        } finally {
-            lock.unlock();
-        }
+    synchronized void close(long nanosMax) {
+        closed = true;
+        notifyAll();
         flush(nanosMax);
     }
 
@@ -131,13 +108,10 @@ final class LineQueue {
         Waiting next = next();
         while (next.line().length > 0) {
             untold = write(next.line(), untold + next.missing());
-            lock.lock();
-            try {
+            synchronized (this) {
                 done++;
                 if (waiting.isEmpty()) patienceNanos = ROOM_NANOS;
-                written.signalAll();
-            } finally {
-                lock.unlock();
+                notifyAll();
             }
             next = next();
         }
@@ -150,17 +124,12 @@ final class LineQueue {
     }
 
     /** The next queued line; an empty line once the queue is closed and drained. */
-    private Waiting next() {
-        lock.lock();
-        try {
-            while (waiting.isEmpty() && !closed) arrived.awaitUninterruptibly();
-            if (waiting.isEmpty()) return new Waiting(missing, new byte[0]);
-            Waiting next = waiting.remove();
-            waitingBytes -= next.line().length;
-            return next;
-        } finally {
-            lock.unlock();
-        }
+    private synchronized Waiting next() {
+        await(() -> !waiting.isEmpty() || closed, Long.MAX_VALUE);
+        if (waiting.isEmpty()) return new Waiting(missing, new byte[0]);
+        Waiting next = waiting.remove();
+        waitingBytes -= next.line().length;
+        return next;
     }
 
     /** Writes a line and returns the number of dropped lines still unreported. */
