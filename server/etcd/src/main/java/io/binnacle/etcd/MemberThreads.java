@@ -1,6 +1,5 @@
 package io.binnacle.etcd;
 
-import io.binnacle.base.Check;
 import io.binnacle.etcd.log.Markers;
 import io.binnacle.io.Agent;
 import io.binnacle.io.AgentGroup;
@@ -13,12 +12,11 @@ import io.binnacle.member.replication.world.MemberThread;
 import io.binnacle.member.state.health.DamagedPage;
 import io.binnacle.member.wiring.WiredMember;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +36,7 @@ final class MemberThreads {
     private final Runnable reopen;
     private final AtomicBoolean failed = new AtomicBoolean();
     private final List<AgentThread> threads = new ArrayList<>();
-    private final Map<MemberThread, LateWaker> wakers = new EnumMap<>(MemberThread.class);
+    private final AtomicReferenceArray<Waker> wakers = new AtomicReferenceArray<>(MemberThread.values().length);
     private final Offload offload = new VirtualThreadOffload("offload", thrown -> failed(thrown, "off-loaded work"));
     private boolean running;
 
@@ -50,11 +48,15 @@ final class MemberThreads {
         this.reopen = reopen;
         this.machine = machine;
         this.fatal = fatal;
-        for (MemberThread thread : MemberThread.values()) wakers.put(thread, new LateWaker());
     }
 
+    /** Does nothing until the thread exists, which picks up all pending work when it starts. */
     Waker waker(MemberThread thread) {
-        return Check.present(wakers.get(thread));
+        int at = thread.ordinal();
+        return () -> {
+            Waker target = wakers.get(at);
+            if (target != null) target.wake();
+        };
     }
 
     Offload offload() {
@@ -65,7 +67,7 @@ final class MemberThreads {
     void start(WiredMember wired) {
         reopensAfter = wired.repair()::reopensAfter;
         servesOnAfter = wired.repair()::servesOnAfter;
-        wakers.forEach((kind, waker) -> {
+        for (MemberThread kind : MemberThread.values()) {
             List<Agent> agents = wired.agents(kind);
             Agent agent = agents.size() == 1
                     ? agents.getFirst()
@@ -78,9 +80,9 @@ final class MemberThreads {
                         failed(why, failedAgent.name());
                     },
                     0);
-            waker.target(thread);
+            wakers.set(kind.ordinal(), thread);
             threads.add(kind == MemberThread.WATCH ? 0 : threads.size(), thread); // the reader is the first to stop
-        });
+        }
         running = true;
         for (AgentThread thread : threads) thread.start();
     }
@@ -130,24 +132,5 @@ final class MemberThreads {
         if (wired != null && running) wired.member().close();
         if (wired != null && !running) wired.closeUnstarted();
         return late;
-    }
-
-    /**
-     * A waker that can be handed out before its target thread exists. Until then waking is a no-op, because the thread
-     * picks up all pending work when it starts.
-     */
-    private static final class LateWaker implements Waker {
-
-        private volatile @Nullable Waker target;
-
-        void target(Waker waker) {
-            target = waker;
-        }
-
-        @Override
-        public void wake() {
-            Waker waker = target;
-            if (waker != null) waker.wake();
-        }
     }
 }

@@ -32,7 +32,6 @@ public record ServerConfig(
         OperationSettings ops,
         AutopilotSettings autopilot,
         AuditFlags audit,
-        LogSettings log,
         OneTimeSteps once) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerConfig.class);
@@ -79,7 +78,6 @@ public record ServerConfig(
                 ops,
                 AutopilotFlags.settings(flags),
                 AuditFlags.of(flags),
-                log,
                 OneTimeSteps.of(flags));
     }
 
@@ -104,7 +102,6 @@ public record ServerConfig(
                 ops,
                 autopilot,
                 audit,
-                log,
                 OneTimeSteps.NONE);
     }
 

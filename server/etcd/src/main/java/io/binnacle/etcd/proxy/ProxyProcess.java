@@ -295,14 +295,10 @@ final class ProxyProcess implements AutoCloseable {
                 "binnacle-proxy/" + Release.running().version(),
                 Math.clamp(flags.number("max-recv-bytes"), 1, Integer.MAX_VALUE),
                 ChannelSettings.keepaliveMillis(flags.nanos("dial-keepalive-time")),
-                Math.max(1, millis(flags.nanos("dial-keepalive-timeout"))),
+                Math.clamp(flags.nanos("dial-keepalive-timeout") / 1_000_000, 1, Integer.MAX_VALUE),
                 flags.bool("permit-without-stream"),
                 Threads.virtual("upstream", LOG::error).factory());
         return new Upstream(settings, Math.clamp(flags.number("max-send-bytes"), 1, Integer.MAX_VALUE));
-    }
-
-    private static int millis(long nanos) {
-        return Math.clamp(TimeUnit.NANOSECONDS.toMillis(nanos), 0, Integer.MAX_VALUE);
     }
 
     private ProxySettings settings() throws IOException {
