@@ -81,8 +81,7 @@ record WatchPrinter(Invocation call, Printer printer, List<String> child) {
                 "ETCD_WATCH_VALUE", GoQuote.quote(event.getKv().getValue().toByteArray()));
         ChildCommand run = ChildCommand.run(child, environment, call.console());
         if (run.exit() != 0) {
-            String words = String.join(" ", child.stream().map(GoQuote::quote).toList());
-            call.err().line("command [" + words + "] error (" + run.error() + ")");
+            call.err().line("command " + GoQuote.list(child) + " error (" + run.error() + ")");
             throw CommandFailure.silent(Exits.ERROR);
         }
     }

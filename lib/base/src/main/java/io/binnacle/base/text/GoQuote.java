@@ -2,6 +2,7 @@ package io.binnacle.base.text;
 
 import io.binnacle.base.Bytes;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 
 /** Go's string quoting ({@code %q}), used in output and messages. */
@@ -26,6 +27,11 @@ public final class GoQuote {
             at += Character.charCount(rune);
         }
         return out.append('"').toString();
+    }
+
+    /** Quotes each string of a list, as in {@code ["a" "b"]}. */
+    public static String list(List<String> texts) {
+        return "[" + String.join(" ", texts.stream().map(GoQuote::quote).toList()) + "]";
     }
 
     /** Quotes as Go's time and protobuf packages do, which write control and non-ASCII bytes as {@code \xff}. */

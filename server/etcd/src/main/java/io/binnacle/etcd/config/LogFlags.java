@@ -1,5 +1,6 @@
 package io.binnacle.etcd.config;
 
+import io.binnacle.base.text.GoQuote;
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.Flags;
 import io.binnacle.etcd.log.LogRotation;
@@ -23,8 +24,9 @@ public final class LogFlags {
         }
         @Nullable LogRotation rotation = flags.bool("enable-log-rotation", false) ? rotation(flags, outputs) : null;
         if (outputs.size() > 1 && outputs.contains(LogSettings.JOURNAL)) {
-            throw new ConfigError("running with systemd/journal but other '--log-outputs' values (" + quoted(outputs)
-                    + ") are configured with 'default'; override 'default' value with something else");
+            throw new ConfigError(
+                    "running with systemd/journal but other '--log-outputs' values (" + GoQuote.list(outputs)
+                            + ") are configured with 'default'; override 'default' value with something else");
         }
         String format = flags.text("log-format", "json");
         if (!format.equals("json") && !format.equals("console")) {
@@ -41,12 +43,5 @@ public final class LogFlags {
             throw new ConfigError("--log-outputs requires a single file path when --log-rotate-config-json is defined");
         }
         return LogRotation.of(flags.text("log-rotation-config-json", LogRotation.DEFAULT_JSON));
-    }
-
-    private static String quoted(List<String> outputs) {
-        return "["
-                + String.join(
-                        " ",
-                        outputs.stream().map(output -> "\"" + output + "\"").toList()) + "]";
     }
 }

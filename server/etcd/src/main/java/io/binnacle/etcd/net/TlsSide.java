@@ -1,5 +1,6 @@
 package io.binnacle.etcd.net;
 
+import io.binnacle.base.text.GoQuote;
 import io.binnacle.base.url.Lookups;
 import io.binnacle.client.dns.ReverseResolver;
 import io.binnacle.etcd.config.TlsFlags;
@@ -260,16 +261,11 @@ public final class TlsSide {
         }
         if (!flags.allowedNames().isEmpty() && !flags.clientHosts().isEmpty()) {
             throw new StartError("AllowedCNs and AllowedHostnames are mutually exclusive (cns="
-                    + quoted(flags.allowedNames()) + ", hostnames=" + quoted(flags.clientHosts()) + ")");
+                    + GoQuote.list(flags.allowedNames()) + ", hostnames=" + GoQuote.list(flags.clientHosts()) + ")");
         }
         watch.presented(flags.certificate());
         watch.presented(flags.clientCertificate());
         pairsChecked = true;
-    }
-
-    private static String quoted(List<String> names) {
-        return "["
-                + String.join(" ", names.stream().map(each -> '"' + each + '"').toList()) + "]";
     }
 
     /** As in etcd, an unusable list does not prevent the start, since it can be mended without another. */
