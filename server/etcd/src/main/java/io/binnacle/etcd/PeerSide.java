@@ -179,7 +179,7 @@ final class PeerSide {
                     throw new StartError(NO_CERTIFICATE.formatted(
                             Addresses.text(Addresses.of(List.of(url)).getFirst())));
                 }
-                tls.listening(false);
+                tls.load(false);
             }
         } catch (StartError unusable) {
             LOG.atError().addKeyValue("error", unusable.getMessage()).log("creating peer listener failed");

@@ -1,10 +1,7 @@
 package io.binnacle.etcd.net;
 
-import io.binnacle.base.Check;
 import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.rpc.netty.RpcServer;
-import io.binnacle.rpc.netty.TlsEncryption;
-import io.netty.channel.ChannelPipeline;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -15,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,22 +27,8 @@ public final class ClientListeners {
         BOTH
     }
 
-    /**
-     * Defers TLS setup until the member starts accepting clients, so that bad files are detected at the same stage as
-     * in etcd.
-     */
-    private static final class LateEncryption implements RpcServer.Encryption {
-        private volatile @Nullable TlsEncryption made;
-
-        @Override
-        public void encrypt(ChannelPipeline pipeline) {
-            Check.present(made).encrypt(pipeline);
-        }
-    }
-
     private final TlsSide tls;
     private final Map<Scheme, RpcServer> servers = new LinkedHashMap<>();
-    private final Map<Scheme, LateEncryption> encryptions = new LinkedHashMap<>();
 
     private ClientListeners(TlsSide tls) {
         this.tls = tls;
@@ -68,11 +50,8 @@ public final class ClientListeners {
         ClientListeners all = new ClientListeners(tls);
         for (Map.Entry<Scheme, List<String>> kind : kinds(urls).entrySet()) {
             RpcServer.Builder described = builder.get();
-            if (kind.getKey() != Scheme.PLAIN) {
-                LateEncryption encryption = new LateEncryption();
-                all.encryptions.put(kind.getKey(), encryption);
-                described = described.encryption(encryption);
-            }
+            if (kind.getKey() != Scheme.PLAIN)
+                described = described.encryption(tls.later(kind.getKey() == Scheme.BOTH));
             open.add(bound(described, kind.getValue()));
             all.servers.put(kind.getKey(), open.getLast());
         }
@@ -116,8 +95,8 @@ public final class ClientListeners {
      * @throws StartError if they are unusable
      */
     public void encrypt() throws StartError {
-        for (Map.Entry<Scheme, LateEncryption> each : encryptions.entrySet()) {
-            if (each.getValue().made == null) each.getValue().made = tls.listening(each.getKey() == Scheme.BOTH);
+        for (Scheme scheme : servers.keySet()) {
+            if (scheme != Scheme.PLAIN) tls.load(scheme == Scheme.BOTH);
         }
     }
 
@@ -127,7 +106,7 @@ public final class ClientListeners {
      * @throws StartError if they do not
      */
     public void checkSuites() throws StartError {
-        if (!encryptions.isEmpty()) tls.checkSuites();
+        if (servers.containsKey(Scheme.TLS) || servers.containsKey(Scheme.BOTH)) tls.checkSuites();
     }
 
     /** Whether anyone is connected, even if the handshake has not finished. */

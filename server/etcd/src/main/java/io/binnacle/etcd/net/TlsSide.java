@@ -1,5 +1,6 @@
 package io.binnacle.etcd.net;
 
+import io.binnacle.base.Check;
 import io.binnacle.base.text.GoQuote;
 import io.binnacle.base.url.Lookups;
 import io.binnacle.client.dns.ReverseResolver;
@@ -9,6 +10,7 @@ import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.rpc.TlsDialSettings;
 import io.binnacle.rpc.TlsSettings;
 import io.binnacle.rpc.netty.Revocations;
+import io.binnacle.rpc.netty.RpcServer;
 import io.binnacle.rpc.netty.TlsDialling;
 import io.binnacle.rpc.netty.TlsEncryption;
 import io.binnacle.tls.CertificateMaker;
@@ -26,9 +28,9 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,8 +57,8 @@ public final class TlsSide {
     private final TlsFlags flags;
     private final CertificateWatch watch;
     private final boolean selfSigned;
-    /** The contexts built so far, by whether their port also serves plaintext. */
-    private final Map<Boolean, TlsEncryption> encryptions = new HashMap<>();
+    /** The contexts built so far, by whether their port also serves plaintext. Event loops read them. */
+    private final Map<Boolean, TlsEncryption> encryptions = new ConcurrentHashMap<>();
 
     private boolean pairsChecked;
 
@@ -183,17 +185,16 @@ public final class TlsSide {
     }
 
     /**
-     * Creates the TLS setup for inbound connections.
-     *
-     * @param allowPlaintext whether the same address also serves plaintext
+     * Encrypts inbound connections once {@link #load} has run. That waits until the member accepts clients, so that
+     * bad files are detected at the same stage as in etcd.
      */
-    public TlsEncryption listening(boolean allowPlaintext) throws StartError {
-        TlsEncryption known = encryptions.get(allowPlaintext);
-        if (known == null) {
-            known = encryption(allowPlaintext);
-            encryptions.put(allowPlaintext, known);
-        }
-        return known;
+    RpcServer.Encryption later(boolean allowPlaintext) {
+        return pipeline -> Check.present(encryptions.get(allowPlaintext)).encrypt(pipeline);
+    }
+
+    /** Creates the TLS setup for an address, which may serve plaintext too, unless that has been done. */
+    public void load(boolean allowPlaintext) throws StartError {
+        if (!encryptions.containsKey(allowPlaintext)) encryptions.put(allowPlaintext, encryption(allowPlaintext));
     }
 
     private TlsEncryption encryption(boolean allowPlaintext) throws StartError {
