@@ -8,10 +8,21 @@ import io.binnacle.base.text.GoQuote;
 import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Output;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** One comparison in a transaction: {@code target("key") op "value"}. */
 final class Comparison {
     private static final int CRASH_EXIT = 2;
+
+    private static final String QUOTED = "(\"(?:[^\"\\\\]|\\\\.)*+\"|`[^`]*+`)";
+    private static final String BLANK = "\\p{javaWhitespace}";
+
+    /** What follows the target's parenthesis: the key, the operator and the value, as far as they are there. */
+    private static final Pattern PARTS = Pattern.compile(
+            BLANK + "*+" + QUOTED + "(?:\\)" + BLANK + "++([^" + BLANK + "]*+)" + BLANK + "*+" + QUOTED + "?)?",
+            Pattern.DOTALL);
 
     private final String line;
     private String key = "";
@@ -64,20 +75,12 @@ final class Comparison {
      * text is ignored.
      */
     private boolean scan(String text) {
-        String rest = text.stripLeading();
-        int end = InputWords.quotedEnd(rest);
-        String unquoted = end < 0 ? null : InputWords.unquote(rest.substring(0, end));
+        Matcher parts = PARTS.matcher(text);
+        String unquoted = parts.lookingAt() ? InputWords.unquote(parts.group(1)) : null;
         if (unquoted == null) return false;
         key = unquoted;
-        rest = rest.substring(end);
-        if (!rest.startsWith(")") || rest.length() < 2 || !Character.isWhitespace(rest.charAt(1))) return false;
-        rest = rest.substring(1).stripLeading();
-        int blank = 0;
-        while (blank < rest.length() && !Character.isWhitespace(rest.charAt(blank))) blank++;
-        operator = rest.substring(0, blank);
-        rest = rest.substring(blank).stripLeading();
-        end = InputWords.quotedEnd(rest);
-        unquoted = end < 0 ? null : InputWords.unquote(rest.substring(0, end));
+        operator = Objects.requireNonNullElse(parts.group(2), "");
+        unquoted = parts.group(3) == null ? null : InputWords.unquote(parts.group(3));
         if (unquoted == null) return false;
         value = unquoted;
         return true;

@@ -33,23 +33,6 @@ final class InputWords {
         return words;
     }
 
-    /**
-     * The index just past the closing quote of the string that starts the text; -1 if the text does not start with a
-     * quoted string.
-     */
-    static int quotedEnd(String text) {
-        if (text.startsWith("`")) return text.indexOf('`', 1) + 1 == 0 ? -1 : text.indexOf('`', 1) + 1;
-        if (!text.startsWith("\"")) return -1;
-        for (int at = 1; at < text.length(); at++) {
-            if (text.charAt(at) == '\\') {
-                at++;
-            } else if (text.charAt(at) == '"') {
-                return at + 1;
-            }
-        }
-        return -1;
-    }
-
     /** The value of a quoted string; null if an escape is invalid in Go. */
     static @Nullable String unquote(String quoted) {
         if (quoted.startsWith("`")) {
