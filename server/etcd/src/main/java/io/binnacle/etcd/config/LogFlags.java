@@ -1,8 +1,8 @@
 package io.binnacle.etcd.config;
 
+import io.binnacle.base.text.GoQuote;
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.Flags;
-import io.binnacle.etcd.log.LogError;
 import io.binnacle.etcd.log.LogRotation;
 import io.binnacle.etcd.log.LogSettings;
 import java.util.List;
@@ -24,8 +24,9 @@ public final class LogFlags {
         }
         @Nullable LogRotation rotation = flags.bool("enable-log-rotation", false) ? rotation(flags, outputs) : null;
         if (outputs.size() > 1 && outputs.contains(LogSettings.JOURNAL)) {
-            throw new ConfigError("running with systemd/journal but other '--log-outputs' values (" + quoted(outputs)
-                    + ") are configured with 'default'; override 'default' value with something else");
+            throw new ConfigError(
+                    "running with systemd/journal but other '--log-outputs' values (" + GoQuote.list(outputs)
+                            + ") are configured with 'default'; override 'default' value with something else");
         }
         String format = flags.text("log-format", "json");
         if (!format.equals("json") && !format.equals("console")) {
@@ -41,17 +42,6 @@ public final class LogFlags {
         if (files > 1 || (outputs.size() == 1 && files == 0)) {
             throw new ConfigError("--log-outputs requires a single file path when --log-rotate-config-json is defined");
         }
-        try {
-            return LogRotation.of(flags.text("log-rotation-config-json", LogRotation.DEFAULT_JSON));
-        } catch (LogError invalid) {
-            throw new ConfigError(String.valueOf(invalid.getMessage()));
-        }
-    }
-
-    private static String quoted(List<String> outputs) {
-        return "["
-                + String.join(
-                        " ",
-                        outputs.stream().map(output -> "\"" + output + "\"").toList()) + "]";
+        return LogRotation.of(flags.text("log-rotation-config-json", LogRotation.DEFAULT_JSON));
     }
 }

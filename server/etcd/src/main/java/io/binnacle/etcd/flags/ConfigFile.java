@@ -1,6 +1,7 @@
 package io.binnacle.etcd.flags;
 
 import io.binnacle.base.FileFault;
+import io.binnacle.base.url.MemberUrl;
 import io.binnacle.etcd.flags.FileKey.Group;
 import io.binnacle.etcd.flags.FileKey.Leaf;
 import io.binnacle.etcd.flags.FileKey.Mismatch;
@@ -24,12 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConfigFile {
 
-    /** Settings with no command-line equivalent. */
+    /** A setting with no command-line equivalent. */
     public static final String DISCOVERY_SERVER_NAME = "discovery-config.client.secure.server-name";
-
-    static final String DISCOVERY_LOGIN_TOKEN = "discovery-config.client.auth.token";
-    static final String DISCOVERY_SEND_BYTES = "discovery-config.client.max-request-bytes";
-    static final String DISCOVERY_RECEIVE_BYTES = "discovery-config.client.max-recv-bytes";
 
     private static final String UNMARSHAL = "error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ";
     /** Listed in the order etcd reads them, each with the name etcd uses in error messages. */
@@ -153,8 +150,8 @@ public final class ConfigFile {
             String text = taken(list[0]);
             if (text.isEmpty()) continue;
             try {
-                values.put(list[0], urls(text));
-            } catch (FlagValue.Invalid invalid) {
+                values.put(list[0], MemberUrl.sorted(List.of(text.split(",", -1)))); // unlike a flag, keeps duplicates
+            } catch (MemberUrl.Invalid invalid) {
                 throw ConfigError.plain("unexpected error setting up " + list[1] + ": " + invalid.getMessage());
             }
         }
@@ -172,13 +169,5 @@ public final class ConfigFile {
 
     private String taken(String flag) {
         return values.remove(flag) instanceof String text ? text : "";
-    }
-
-    /** Sorts the URLs but, unlike the command line, keeps duplicates. */
-    private static List<String> urls(String text) throws FlagValue.Invalid {
-        List<String> urls = new ArrayList<>();
-        for (String url : text.split(",", -1)) urls.add(FlagValue.checkedUrl(url.strip()));
-        urls.sort(null);
-        return urls;
     }
 }

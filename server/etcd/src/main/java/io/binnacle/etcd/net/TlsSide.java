@@ -1,5 +1,7 @@
 package io.binnacle.etcd.net;
 
+import io.binnacle.base.Check;
+import io.binnacle.base.text.GoQuote;
 import io.binnacle.base.url.Lookups;
 import io.binnacle.client.dns.ReverseResolver;
 import io.binnacle.etcd.config.TlsFlags;
@@ -8,6 +10,7 @@ import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.rpc.TlsDialSettings;
 import io.binnacle.rpc.TlsSettings;
 import io.binnacle.rpc.netty.Revocations;
+import io.binnacle.rpc.netty.RpcServer;
 import io.binnacle.rpc.netty.TlsDialling;
 import io.binnacle.rpc.netty.TlsEncryption;
 import io.binnacle.tls.CertificateMaker;
@@ -25,9 +28,9 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,8 +57,8 @@ public final class TlsSide {
     private final TlsFlags flags;
     private final CertificateWatch watch;
     private final boolean selfSigned;
-    /** The contexts built so far, by whether their port also serves plaintext. */
-    private final Map<Boolean, TlsEncryption> encryptions = new HashMap<>();
+    /** The contexts built so far, by whether their port also serves plaintext. Event loops read them. */
+    private final Map<Boolean, TlsEncryption> encryptions = new ConcurrentHashMap<>();
 
     private boolean pairsChecked;
 
@@ -182,17 +185,16 @@ public final class TlsSide {
     }
 
     /**
-     * Creates the TLS setup for inbound connections.
-     *
-     * @param allowPlaintext whether the same address also serves plaintext
+     * Encrypts inbound connections once {@link #load} has run. That waits until the member accepts clients, so that
+     * bad files are detected at the same stage as in etcd.
      */
-    public TlsEncryption listening(boolean allowPlaintext) throws StartError {
-        TlsEncryption known = encryptions.get(allowPlaintext);
-        if (known == null) {
-            known = encryption(allowPlaintext);
-            encryptions.put(allowPlaintext, known);
-        }
-        return known;
+    RpcServer.Encryption later(boolean allowPlaintext) {
+        return pipeline -> Check.present(encryptions.get(allowPlaintext)).encrypt(pipeline);
+    }
+
+    /** Creates the TLS setup for an address, which may serve plaintext too, unless that has been done. */
+    public void load(boolean allowPlaintext) throws StartError {
+        if (!encryptions.containsKey(allowPlaintext)) encryptions.put(allowPlaintext, encryption(allowPlaintext));
     }
 
     private TlsEncryption encryption(boolean allowPlaintext) throws StartError {
@@ -260,16 +262,11 @@ public final class TlsSide {
         }
         if (!flags.allowedNames().isEmpty() && !flags.clientHosts().isEmpty()) {
             throw new StartError("AllowedCNs and AllowedHostnames are mutually exclusive (cns="
-                    + quoted(flags.allowedNames()) + ", hostnames=" + quoted(flags.clientHosts()) + ")");
+                    + GoQuote.list(flags.allowedNames()) + ", hostnames=" + GoQuote.list(flags.clientHosts()) + ")");
         }
         watch.presented(flags.certificate());
         watch.presented(flags.clientCertificate());
         pairsChecked = true;
-    }
-
-    private static String quoted(List<String> names) {
-        return "["
-                + String.join(" ", names.stream().map(each -> '"' + each + '"').toList()) + "]";
     }
 
     /** As in etcd, an unusable list does not prevent the start, since it can be mended without another. */

@@ -7,7 +7,6 @@ import io.binnacle.etcd.Machine;
 import io.binnacle.etcd.Server;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.flags.Flags;
-import io.binnacle.etcd.log.JournalSocket;
 import io.binnacle.etcd.log.Logs;
 import io.binnacle.etcd.proxy.ProxyCommand;
 import java.io.IOException;
@@ -56,7 +55,6 @@ final class Training {
 
     private static void trainCertificates(Path directory) throws Exception {
         TrainingTls tls = TrainingTls.make(directory.resolve("tls"));
-        if (tls == null) return;
         List<String> flags = new ArrayList<>();
         for (String side : List.of("", "peer-")) {
             flags.add("--" + side + "cert-file=" + tls.certificate());
@@ -77,8 +75,7 @@ final class Training {
             for (int number = 0; number < size; number++) {
                 List<String> line = new ArrayList<>(flags);
                 line.addAll(line(directory, number, scheme, peers));
-                ServerConfig config =
-                        Etcd.configure(Flags.parse(line), Map.of(), log -> Logs.setUp(log, JournalSocket.SYSTEM));
+                ServerConfig config = Etcd.configure(Flags.parse(line), Map.of(), log -> Logs.setUp(log));
                 Runnable halt = () -> Runtime.getRuntime().halt(1);
                 members.add(new Server(config, Machine.REAL, line, why -> halt.run(), () -> {}, halt));
             }
