@@ -102,6 +102,13 @@
       <version>${project.version}</version>
       <type>test-jar</type>
     </dependency>
+    <!-- The store that fails on demand. -->
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-objects</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+    </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>binnacle-etcdbrctl</artifactId>

@@ -9,7 +9,7 @@ import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Check;
 import io.binnacle.base.Seed;
-import io.binnacle.objects.sim.FaultyStore;
+import io.binnacle.objects.FaultyStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package io.binnacle.objects;
 
-import io.binnacle.objects.sim.FaultyStore;
 import java.util.HashMap;
 import java.util.Map;
 

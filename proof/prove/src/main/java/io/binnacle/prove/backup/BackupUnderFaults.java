@@ -4,7 +4,7 @@ import io.binnacle.archive.Archive;
 import io.binnacle.base.Check;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
-import io.binnacle.objects.sim.FaultyStore;
+import io.binnacle.objects.FaultyStore;
 import io.binnacle.prove.client.Facts;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.ServerCommand;

@@ -9,7 +9,7 @@ import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
-import io.binnacle.objects.sim.FaultyStore;
+import io.binnacle.objects.FaultyStore;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.cluster.MemberDamage;
 import io.binnacle.prove.cluster.Node;

@@ -13,7 +13,7 @@ import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.etcdbrctl.fixture.PodBackups;
-import io.binnacle.objects.sim.FaultyStore;
+import io.binnacle.objects.FaultyStore;
 import io.binnacle.toolkit.restore.PlanReplayer;
 import io.binnacle.toolkit.restore.RestorePoint;
 import java.io.IOException;

@@ -1,11 +1,5 @@
-package io.binnacle.objects.sim;
+package io.binnacle.objects;
 
-import io.binnacle.objects.BulkInput;
-import io.binnacle.objects.BulkOutput;
-import io.binnacle.objects.ForwardingStore;
-import io.binnacle.objects.ObjectStore;
-import io.binnacle.objects.Pause;
-import io.binnacle.objects.StoredObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
