@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Covers(
         seconds = 80,
-        paths = {"etcdbrctl/sidecar/", "etcdbrctl/http/", "toolkit/web/"})
+        paths = {"etcdbrctl/sidecar/", "toolkit/web/"})
 class RecordedHttpIT {
     /** Responses that caught the server between two states. Asking for them would test the machine's speed. */
     private static final String RACES = "lifecycle:(31|32|55|56|57|61|62|63)|restore:4|wrapper:5";

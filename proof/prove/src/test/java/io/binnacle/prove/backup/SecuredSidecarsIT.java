@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two sidecars where everything is protected: the members by mutual TLS and a password, the API by TLS and a token. */
 @Covers(
         seconds = 15,
-        paths = {"etcdbrctl/sidecar/", "etcdbrctl/http/", "toolkit/web/"})
+        paths = {"etcdbrctl/sidecar/", "toolkit/web/"})
 class SecuredSidecarsIT {
 
     @TempDir

@@ -213,7 +213,7 @@ public final class FailoverClient implements AutoCloseable {
     }
 
     private Client dial(int at) throws RpcFailure, InterruptedException {
-        return cluster.at(cluster.endpoints().get(at)).reach();
+        return cluster.at(List.of(cluster.endpoints().get(at))).reach();
     }
 
     /** Gives up a member that has no leader, if another one has. */

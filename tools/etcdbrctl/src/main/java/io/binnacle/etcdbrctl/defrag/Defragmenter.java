@@ -9,7 +9,6 @@ import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
 import io.binnacle.command.FlagType;
 import io.binnacle.command.Invocation;
-import io.binnacle.etcdbrctl.cluster.Calls;
 import io.binnacle.etcdbrctl.report.Failure;
 import io.binnacle.etcdbrctl.report.Metric;
 import io.binnacle.etcdbrctl.report.Monitor;
@@ -38,7 +37,7 @@ public final class Defragmenter {
     private static final int ATTEMPTS_MAX = 10;
     private static final Duration PAUSE = Duration.ofMinutes(1);
 
-    private record Voter(long id, Calls calls, boolean leads, long databaseBytes) {}
+    private record Voter(long id, ClusterConnection connection, boolean leads, long databaseBytes) {}
 
     private final Schedule schedule;
     private final ClusterConnection cluster;
@@ -97,19 +96,19 @@ public final class Defragmenter {
                     .min(Comparator.comparing(Voter::leads))
                     .orElse(null);
             if (next == null) return;
-            String url = next.calls.urls().getFirst();
+            String url = next.connection.endpoints().getFirst();
             Optional<Voter> follower =
                     voters.stream().filter(voter -> !voter.leads).findFirst();
             if (next.leads && follower.isPresent()) {
-                next.calls.call(
+                next.connection.call(
                         Rpc.moveLeader(),
                         MoveLeaderRequest.newBuilder()
                                 .setTargetID(follower.get().id)
                                 .build());
                 monitor.log().info("Moved the leadership away from " + url);
             }
-            Calls patient =
-                    new Calls(cluster, next.calls.urls(), cluster.defragLimit().nanosFor(next.databaseBytes));
+            ClusterConnection patient = cluster.at(
+                    next.connection.endpoints(), cluster.defragLimit().nanosFor(next.databaseBytes));
             monitor.metrics()
                     .timed(
                             Metric.DEFRAGMENTATION_DURATION_SECONDS,
@@ -121,7 +120,7 @@ public final class Defragmenter {
     }
 
     private List<Voter> voters() throws IOException, InterruptedException {
-        List<Member> members = new Calls(cluster, cluster.serviceEndpoints()).members();
+        List<Member> members = cluster.at(cluster.serviceEndpoints()).members().getMembersList();
         List<Voter> voters = new ArrayList<>();
         for (Member member : members) {
             if (member.getIsLearner()) continue;
@@ -129,13 +128,13 @@ public final class Defragmenter {
             // A lone member often advertises localhost, which means another machine to us.
             List<String> urls = members.size() == 1 ? cluster.endpoints() : member.getClientURLsList();
             if (urls.isEmpty()) throw new IOException("member " + id + " has not started");
-            Calls calls = new Calls(cluster, urls);
-            StatusResponse status = calls.status();
+            ClusterConnection connection = cluster.at(urls);
+            StatusResponse status = connection.status();
             if (status.getHeader().getMemberId() != member.getID()) {
                 throw new IOException("member " + id + " advertises " + urls + ", where another member responds");
             }
             if (status.getLeader() == 0) throw new IOException("member " + id + " has no leader");
-            voters.add(new Voter(member.getID(), calls, status.getLeader() == member.getID(), status.getDbSize()));
+            voters.add(new Voter(member.getID(), connection, status.getLeader() == member.getID(), status.getDbSize()));
         }
         return voters;
     }

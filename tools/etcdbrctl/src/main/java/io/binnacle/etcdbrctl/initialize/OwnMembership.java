@@ -10,7 +10,6 @@ import io.binnacle.base.Code;
 import io.binnacle.base.StandbyNames;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
-import io.binnacle.etcdbrctl.cluster.Calls;
 import io.binnacle.etcdbrctl.report.BackupMetrics;
 import io.binnacle.etcdbrctl.report.Metric;
 import io.binnacle.etcdbrctl.report.Monitor;
@@ -58,7 +57,7 @@ public final class OwnMembership {
     private Optional<MemberListResponse> members(EtcdConfig config, long nanos)
             throws IOException, InterruptedException {
         try {
-            return Optional.of(new Calls(cluster, urls(config), nanos).memberList());
+            return Optional.of(cluster.at(urls(config), nanos).members());
         } catch (IOException e) {
             if (!(e.getCause() instanceof RpcFailure failure)
                     || (failure.code() != Code.UNAVAILABLE && failure.code() != Code.DEADLINE_EXCEEDED)) {
@@ -113,9 +112,9 @@ public final class OwnMembership {
      * learner, so each attempt starts from what the cluster says then.
      */
     void joinEmpty(EtcdConfig config) throws IOException, InterruptedException {
-        Calls calls = new Calls(cluster, urls(config));
+        ClusterConnection running = cluster.at(urls(config));
         for (int attempt = 1; ; attempt++) {
-            Optional<Member> self = self(calls.members(), config);
+            Optional<Member> self = self(running.members().getMembersList(), config);
             try {
                 if (self.isPresent()
                         && self.get().getClientURLsCount() == 0
@@ -123,8 +122,8 @@ public final class OwnMembership {
                     joining = self.get().getName().isEmpty();
                     return;
                 }
-                if (self.isPresent()) remove(calls, self.get());
-                addLearner(calls, config);
+                if (self.isPresent()) remove(running, self.get());
+                addLearner(running, config);
                 return;
             } catch (IOException e) {
                 if (attempt == ADDITIONS_MAX) throw e;
@@ -134,21 +133,21 @@ public final class OwnMembership {
         }
     }
 
-    private void remove(Calls calls, Member self) throws IOException, InterruptedException {
+    private void remove(ClusterConnection running, Member self) throws IOException, InterruptedException {
         MemberRemoveRequest request =
                 MemberRemoveRequest.newBuilder().setID(self.getID()).build();
-        metrics.timed(Metric.MEMBER_REMOVE_DURATION_SECONDS, () -> calls.call(Rpc.memberRemove(), request));
+        metrics.timed(Metric.MEMBER_REMOVE_DURATION_SECONDS, () -> running.call(Rpc.memberRemove(), request));
         log.info("Removed member " + Long.toHexString(self.getID()) + ", whose data is gone");
     }
 
-    private void addLearner(Calls calls, EtcdConfig config) throws IOException, InterruptedException {
+    private void addLearner(ClusterConnection running, EtcdConfig config) throws IOException, InterruptedException {
         MemberAddRequest request = MemberAddRequest.newBuilder()
                 .addAllPeerURLs(config.peerUrls())
                 .setIsLearner(true)
                 .build();
         joining = true;
         try {
-            metrics.timed(Metric.ADD_LEARNER_DURATION_SECONDS, () -> calls.call(Rpc.memberAdd(), request));
+            metrics.timed(Metric.ADD_LEARNER_DURATION_SECONDS, () -> running.call(Rpc.memberAdd(), request));
         } catch (IOException e) {
             metrics.add(Metric.IS_LEARNER_COUNT_TOTAL, 1, "false");
             throw e;
@@ -193,13 +192,13 @@ public final class OwnMembership {
 
     /** Promotes this member if it is a learner that has started. Fails until it has caught up. */
     public void promote(EtcdConfig config) throws IOException, InterruptedException {
-        Calls calls = new Calls(cluster, urls(config));
-        Optional<Member> self = self(calls.members(), config);
+        ClusterConnection running = cluster.at(urls(config));
+        Optional<Member> self = self(running.members().getMembersList(), config);
         if (self.isEmpty() || self.get().getName().isEmpty()) return;
         if (self.get().getIsLearner() && !StandbyNames.isMarked(self.get().getName())) {
             MemberPromoteRequest request =
                     MemberPromoteRequest.newBuilder().setID(self.get().getID()).build();
-            metrics.timed(Metric.MEMBER_PROMOTE_DURATION_SECONDS, () -> calls.call(Rpc.memberPromote(), request));
+            metrics.timed(Metric.MEMBER_PROMOTE_DURATION_SECONDS, () -> running.call(Rpc.memberPromote(), request));
             log.info("Promoted " + config.name() + " to a voting member");
         }
         joining = false;
@@ -208,11 +207,10 @@ public final class OwnMembership {
     /** Gives the cluster the peer URLs of the configuration, and says whether it had others. */
     public boolean updatePeerUrls(EtcdConfig config) throws IOException, InterruptedException {
         if (!config.describesThisMember()) return false;
-        Calls calls = new Calls(cluster, cluster.endpoints());
-        Member self = self(calls.members(), config)
+        Member self = self(cluster.members().getMembersList(), config)
                 .orElseThrow(() -> new IOException("the cluster has no member named " + config.name()));
         if (Set.copyOf(self.getPeerURLsList()).equals(Set.copyOf(config.peerUrls()))) return false;
-        calls.call(
+        cluster.call(
                 Rpc.memberUpdate(),
                 MemberUpdateRequest.newBuilder()
                         .setID(self.getID())

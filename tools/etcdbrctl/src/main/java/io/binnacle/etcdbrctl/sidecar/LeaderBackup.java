@@ -5,12 +5,12 @@ import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.etcdbrctl.backup.Backup;
 import io.binnacle.etcdbrctl.backup.BackupListener;
 import io.binnacle.etcdbrctl.backup.Backups;
-import io.binnacle.etcdbrctl.cluster.Calls;
 import io.binnacle.etcdbrctl.report.BackupReport;
 import io.binnacle.etcdbrctl.report.Failure;
 import io.binnacle.etcdbrctl.report.Metric;
 import io.binnacle.etcdbrctl.report.Monitor;
 import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.cluster.ClusterConnection;
 import java.io.IOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * moment; the archive's journal keeps that harmless. One thread polls and closes, and any thread may ask.
  */
 final class LeaderBackup implements AutoCloseable {
-    private final Calls member;
+    private final ClusterConnection member;
     private final Duration period;
     private final @Nullable Backups backups;
     private final BackupListener leases;
@@ -32,7 +32,12 @@ final class LeaderBackup implements AutoCloseable {
     private volatile boolean learner;
     private boolean polled;
 
-    LeaderBackup(Calls member, Duration period, @Nullable Backups backups, BackupListener leases, Monitor monitor) {
+    LeaderBackup(
+            ClusterConnection member,
+            Duration period,
+            @Nullable Backups backups,
+            BackupListener leases,
+            Monitor monitor) {
 
         this.member = member;
         this.period = period;

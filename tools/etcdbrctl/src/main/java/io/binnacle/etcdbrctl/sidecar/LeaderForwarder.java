@@ -3,12 +3,11 @@ package io.binnacle.etcdbrctl.sidecar;
 import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.base.Bytes;
-import io.binnacle.etcdbrctl.cluster.Calls;
-import io.binnacle.etcdbrctl.http.WebClient;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cluster.ClusterConnection;
 import io.binnacle.toolkit.web.Request;
 import io.binnacle.toolkit.web.Response;
+import io.binnacle.toolkit.web.WebClient;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -60,7 +59,7 @@ record LeaderForwarder(ClusterConnection cluster, ServerSettings settings, Log l
     }
 
     private String host(long leader) throws IOException, InterruptedException {
-        for (Member member : new Calls(cluster, cluster.endpoints()).members()) {
+        for (Member member : cluster.members().getMembersList()) {
             if (member.getID() == leader && member.getClientURLsCount() > 0) {
                 return WebClient.url(member.getClientURLs(0), "the leader's client URL")
                         .getHost();

@@ -2,7 +2,6 @@ package io.binnacle.etcdbrctl.sidecar;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.command.Console;
-import io.binnacle.etcdbrctl.http.WebClient;
 import io.binnacle.etcdbrctl.initialize.EtcdConfig;
 import io.binnacle.etcdbrctl.initialize.OwnMembership;
 import io.binnacle.etcdbrctl.report.Metric;
@@ -10,6 +9,7 @@ import io.binnacle.etcdbrctl.report.Monitor;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cluster.ClusterConnection;
 import io.binnacle.toolkit.web.Response;
+import io.binnacle.toolkit.web.WebClient;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

@@ -5,8 +5,6 @@ import io.binnacle.base.json.JsonObject;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Invocation;
 import io.binnacle.etcdbrctl.backup.Backups;
-import io.binnacle.etcdbrctl.cluster.Calls;
-import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.etcdbrctl.defrag.Defragmenter;
 import io.binnacle.etcdbrctl.initialize.EtcdConfig;
 import io.binnacle.etcdbrctl.initialize.Initializer;
@@ -15,6 +13,7 @@ import io.binnacle.etcdbrctl.report.Monitor;
 import io.binnacle.etcdbrctl.report.Worker;
 import io.binnacle.etcdbrctl.sidecar.ApiAccess.Purpose;
 import io.binnacle.toolkit.cluster.ClusterConnection;
+import io.binnacle.toolkit.cluster.ClusterFlags;
 import io.binnacle.toolkit.web.Response;
 import io.binnacle.toolkit.web.WebServer;
 import java.io.IOException;
@@ -31,7 +30,7 @@ final class Sidecar {
             throws CommandFailure, IOException {
         ClusterConnection cluster = ClusterFlags.read(call);
         Archive archive = backups == null ? null : backups.archive();
-        Calls member = new Calls(cluster, cluster.endpoints().subList(0, 1), settings.pollNanos());
+        ClusterConnection member = cluster.at(cluster.endpoints().subList(0, 1), settings.pollNanos());
         var access = new ApiAccess(call);
         var defragmenter = new Defragmenter(call, cluster, monitor);
         var leases = new LeaseRenewal(call, EtcdConfig.read(call.console()), monitor);

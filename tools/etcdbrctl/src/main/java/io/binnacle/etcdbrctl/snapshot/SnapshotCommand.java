@@ -11,7 +11,6 @@ import io.binnacle.etcdbrctl.backup.BackupEvent;
 import io.binnacle.etcdbrctl.backup.BackupListener;
 import io.binnacle.etcdbrctl.backup.BackupSettings;
 import io.binnacle.etcdbrctl.backup.Backups;
-import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.etcdbrctl.defrag.Defragmenter;
 import io.binnacle.etcdbrctl.report.BackupReport;
 import io.binnacle.etcdbrctl.report.Failure;
@@ -20,6 +19,7 @@ import io.binnacle.etcdbrctl.report.Worker;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.Options;
 import io.binnacle.toolkit.cli.OutputFormat;
+import io.binnacle.toolkit.cluster.ClusterFlags;
 import java.io.IOException;
 import java.time.Instant;
 

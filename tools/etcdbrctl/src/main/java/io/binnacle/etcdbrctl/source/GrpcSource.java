@@ -1,7 +1,6 @@
 package io.binnacle.etcdbrctl.source;
 
 import io.binnacle.api.etcdserverpb.StatusResponse;
-import io.binnacle.etcdbrctl.cluster.Calls;
 import io.binnacle.toolkit.cluster.ClusterConnection;
 import java.io.IOException;
 import java.util.List;
@@ -19,7 +18,7 @@ public record GrpcSource(ClusterConnection cluster) implements BackupSource {
     @Override
     public Role role(String url) throws InterruptedException {
         try {
-            StatusResponse status = new Calls(cluster, List.of(url), STATUS_NANOS_MAX).status();
+            StatusResponse status = cluster.at(List.of(url), STATUS_NANOS_MAX).status();
             if (status.getIsLearner() || status.getLeader() == 0) return Role.UNFIT;
             return status.getLeader() == status.getHeader().getMemberId() ? Role.LEADER : Role.FOLLOWER;
         } catch (IOException e) {
@@ -29,7 +28,7 @@ public record GrpcSource(ClusterConnection cluster) implements BackupSource {
 
     @Override
     public MemberConnection open(String url) throws IOException, InterruptedException {
-        return GrpcMember.open(cluster.at(url));
+        return GrpcMember.open(cluster.at(List.of(url)));
     }
 
     @Override

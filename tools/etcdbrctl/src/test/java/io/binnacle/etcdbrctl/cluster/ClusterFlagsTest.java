@@ -9,6 +9,7 @@ import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.etcdbrctl.cli.Invocations;
 import io.binnacle.toolkit.cluster.ClusterConnection;
+import io.binnacle.toolkit.cluster.ClusterFlags;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -15,6 +15,7 @@ import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
 import io.binnacle.rpc.netty.TestServer;
 import io.binnacle.toolkit.cluster.ClusterConnection;
+import io.binnacle.toolkit.cluster.ClusterFlags;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

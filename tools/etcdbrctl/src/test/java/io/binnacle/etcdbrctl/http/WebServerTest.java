@@ -7,6 +7,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.etcdbrctl.cli.Invocations;
 import io.binnacle.toolkit.web.Response;
 import io.binnacle.toolkit.web.Tls;
+import io.binnacle.toolkit.web.WebClient;
 import io.binnacle.toolkit.web.WebServer;
 import java.io.IOException;
 import java.net.URI;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.json.Json;
 import io.binnacle.etcdbrctl.cli.Invocations;
-import io.binnacle.etcdbrctl.http.WebClient;
 import io.binnacle.toolkit.web.Response;
 import io.binnacle.toolkit.web.Tls;
+import io.binnacle.toolkit.web.WebClient;
 import io.binnacle.toolkit.web.WebServer;
 import java.io.IOException;
 import java.net.URI;

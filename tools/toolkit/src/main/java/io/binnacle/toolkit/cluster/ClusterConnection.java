@@ -1,11 +1,19 @@
 package io.binnacle.toolkit.cluster;
 
+import com.google.protobuf.MessageLite;
+import io.binnacle.api.etcdserverpb.MemberListRequest;
+import io.binnacle.api.etcdserverpb.MemberListResponse;
+import io.binnacle.api.etcdserverpb.StatusRequest;
+import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.base.TimeLimit;
 import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.ClientConfig;
+import io.binnacle.client.etcd.Method;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.client.status.CallFailures;
+import java.io.IOException;
 import java.util.List;
 
 /**
@@ -78,9 +86,39 @@ public record ClusterConnection(
         return String.join(",", endpoints);
     }
 
-    /** A copy whose endpoints are one member's URL. */
-    public ClusterConnection at(String url) {
-        return new ClusterConnection(List.of(url), serviceEndpoints, identity, callNanos, snapshotLimit, defragLimit);
+    /** A copy that reaches only these members, of which any may serve a call. */
+    public ClusterConnection at(List<String> urls) {
+        return new ClusterConnection(urls, serviceEndpoints, identity, callNanos, snapshotLimit, defragLimit);
+    }
+
+    /** The same with another timeout for the login and for each call. */
+    public ClusterConnection at(List<String> urls, long nanos) {
+        return new ClusterConnection(urls, identity, nanos);
+    }
+
+    /**
+     * Makes one call on a connection of its own, so that it does not suffer from an earlier outage. A failure says
+     * where, why and what to do, and has the {@link RpcFailure} as its cause.
+     */
+    public <Q extends MessageLite, R extends MessageLite> R call(Method<Q, R> method, Q request)
+            throws IOException, InterruptedException {
+        try (Client client = connect()) {
+            return client.unary(method, request, callNanos);
+        } catch (RpcFailure e) {
+            if (Thread.interrupted()) throw new InterruptedException();
+            throw new IOException(explain(e), e);
+        }
+    }
+
+    public StatusResponse status() throws IOException, InterruptedException {
+        return call(Rpc.status(), StatusRequest.getDefaultInstance());
+    }
+
+    /** The members and their cluster's id, as confirmed by a quorum. */
+    public MemberListResponse members() throws IOException, InterruptedException {
+        return call(
+                Rpc.memberList(),
+                MemberListRequest.newBuilder().setLinearizable(true).build());
     }
 
     /** Says where a call failed, why, and what to do. */

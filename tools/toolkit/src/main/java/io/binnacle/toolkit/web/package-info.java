@@ -1,5 +1,5 @@
 /**
- * The web server of the sidecar and the console.
+ * The web server of the sidecar and the console, and the sidecar's client.
  */
 @NullMarked
 package io.binnacle.toolkit.web;

@@ -1,4 +1,4 @@
-package io.binnacle.etcdbrctl.cluster;
+package io.binnacle.toolkit.cluster;
 
 import io.binnacle.base.TimeLimit;
 import io.binnacle.base.text.GoQuote;
@@ -9,8 +9,6 @@ import io.binnacle.command.Flag;
 import io.binnacle.command.FlagType;
 import io.binnacle.command.FlagValues;
 import io.binnacle.command.Invocation;
-import io.binnacle.toolkit.cluster.ClientIdentity;
-import io.binnacle.toolkit.cluster.ClusterConnection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 

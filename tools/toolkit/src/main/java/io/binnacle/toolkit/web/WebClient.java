@@ -1,11 +1,9 @@
-package io.binnacle.etcdbrctl.http;
+package io.binnacle.toolkit.web;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.text.GoDuration;
 import io.binnacle.cloud.http.Proxies;
 import io.binnacle.toolkit.cli.Log;
-import io.binnacle.toolkit.web.Response;
-import io.binnacle.toolkit.web.Tls;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
