@@ -6,7 +6,7 @@ import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
 import io.binnacle.command.FlagValues;
 import io.binnacle.command.Invocation;
-import io.binnacle.etcdbrctl.kubernetes.StatefulSet;
+import io.binnacle.etcdbrctl.kubernetes.ApiServer;
 import io.binnacle.io.DataLayout;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.Options;
@@ -57,7 +57,7 @@ public final class FoundingCommand {
         if (!NAME.matcher(set).matches()) throw Options.invalid("--statefulset must be a Kubernetes name");
         Path database = call.console().file(flags.string("data-dir")).resolve(DataLayout.DATABASE);
         if (!flags.string("name").equals(set + "-0") || Files.exists(database)) return;
-        Optional<String> objection = objection(call, new StatefulSet(call.console(), set));
+        Optional<String> objection = objection(call, set);
         if (objection.isEmpty()) return;
         Log.of(call).warn("This pod may join a cluster, but founds none, since " + objection.get());
         try {
@@ -68,7 +68,7 @@ public final class FoundingCommand {
     }
 
     /** Why the pod must found no cluster; nothing once the store has shown that it holds no backup. */
-    private static Optional<String> objection(Invocation call, StatefulSet set) throws InterruptedException {
+    private static Optional<String> objection(Invocation call, String set) throws InterruptedException {
         long answeredNanos = System.nanoTime();
         for (String told = ""; ; Thread.sleep(PAUSE)) {
             String unknown;
@@ -79,7 +79,7 @@ public final class FoundingCommand {
                 unknown = "the store may hold a backup: " + Log.describe(unreadable);
             }
             try {
-                if (set.hasReadyPod()) return Optional.of(unknown);
+                if (ApiServer.hasReadyPod(call.console(), set)) return Optional.of(unknown);
                 answeredNanos = System.nanoTime();
             } catch (IOException e) {
                 unknown += ". Nor can it read the StatefulSet: " + Log.describe(e);

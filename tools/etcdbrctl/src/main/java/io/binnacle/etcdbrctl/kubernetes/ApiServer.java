@@ -2,6 +2,7 @@ package io.binnacle.etcdbrctl.kubernetes;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.TextFile;
+import io.binnacle.base.json.Json;
 import io.binnacle.base.text.GoQuote;
 import io.binnacle.command.Console;
 import io.binnacle.tls.CertifiedKey;
@@ -31,7 +32,7 @@ import java.util.Map;
  * @param tls the client certificate and the trusted authorities
  * @param headers the Authorization header, if a token is used
  */
-record ApiServer(URI url, Tls tls, Map<String, String> headers) {
+public record ApiServer(URI url, Tls tls, Map<String, String> headers) {
     /** Where Kubernetes mounts a pod's credentials. */
     static final Path SERVICE_ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
 
@@ -118,6 +119,15 @@ record ApiServer(URI url, Tls tls, Map<String, String> headers) {
 
     private static Map<String, String> login(String token, Path source) throws IOException {
         return token.isEmpty() ? Map.of() : Map.of("Authorization", WebClient.bearer(token, source.toString()));
+    }
+
+    /** Whether Kubernetes counts a pod of a StatefulSet in this pod's namespace as ready. */
+    public static boolean hasReadyPod(Console console, String statefulSet) throws IOException, InterruptedException {
+        String namespace = TextFile.read(SERVICE_ACCOUNT.resolve("namespace"));
+        String path = "/apis/apps/v1/namespaces/" + namespace + "/statefulsets/" + statefulSet;
+        Response response = find(console, SERVICE_ACCOUNT).send("GET", path, Bytes.EMPTY);
+        if (!response.succeeded()) throw new IOException("the API server responded with status " + response.status());
+        return Json.parse(response.body()).get("status").wholeOrZero("readyReplicas") > 0;
     }
 
     /** Sends a request, whose body is a merge patch unless it is empty. */

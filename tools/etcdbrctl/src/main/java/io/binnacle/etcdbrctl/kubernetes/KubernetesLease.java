@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** One Lease object in the pod's namespace. Credentials rotate, so each request reads them anew. Thread-safe. */
-final class KubernetesLease {
+public final class KubernetesLease {
     private static final int CONFLICTS_MAX = 5;
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?");
     private static final DateTimeFormatter MICRO_TIME = DateTimeFormatter.ofPattern(
@@ -31,6 +31,10 @@ final class KubernetesLease {
     private final String name;
 
     /** Checks the configuration without making a request. */
+    public KubernetesLease(Console console, String name) throws CommandFailure {
+        this(console, ApiServer.SERVICE_ACCOUNT, name);
+    }
+
     KubernetesLease(Console console, Path serviceAccount, String name) throws CommandFailure {
         try {
             ApiServer.find(console, serviceAccount);
@@ -49,7 +53,7 @@ final class KubernetesLease {
     }
 
     /** Sets the holder and the time, and merges in the metadata. */
-    void renew(String holder, Instant at, JsonObject metadata) throws IOException, InterruptedException {
+    public void renew(String holder, Instant at, JsonObject metadata) throws IOException, InterruptedException {
         check(patch(holder, at, metadata));
     }
 

@@ -19,10 +19,8 @@ public final class SnapshotLeases {
     private final KubernetesLease delta;
 
     private SnapshotLeases(Invocation call) throws CommandFailure {
-        full = new KubernetesLease(
-                call.console(), ApiServer.SERVICE_ACCOUNT, call.flags().string(FULL));
-        delta = new KubernetesLease(
-                call.console(), ApiServer.SERVICE_ACCOUNT, call.flags().string(DELTA));
+        full = new KubernetesLease(call.console(), call.flags().string(FULL));
+        delta = new KubernetesLease(call.console(), call.flags().string(DELTA));
     }
 
     public static Flag[] flags() {

@@ -2,6 +2,7 @@ package io.binnacle.etcdbrctl.sidecar;
 
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.archive.journal.Item;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
 import io.binnacle.command.FlagType;
@@ -9,7 +10,7 @@ import io.binnacle.command.Invocation;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
 import io.binnacle.etcdbrctl.backup.BackupListener;
 import io.binnacle.etcdbrctl.initialize.EtcdConfig;
-import io.binnacle.etcdbrctl.kubernetes.MemberLease;
+import io.binnacle.etcdbrctl.kubernetes.KubernetesLease;
 import io.binnacle.etcdbrctl.kubernetes.SnapshotLeases;
 import io.binnacle.etcdbrctl.report.Failure;
 import io.binnacle.etcdbrctl.report.Monitor;
@@ -39,7 +40,7 @@ final class LeaseRenewal implements BackupListener {
 
     private final Monitor monitor;
     private final @Nullable SnapshotLeases snapshots;
-    private final @Nullable MemberLease member;
+    private final @Nullable KubernetesLease member;
     private final boolean peerTls;
     private final long heartbeatNanos;
     private final AtomicReference<@Nullable Item> base = new AtomicReference<>();
@@ -57,7 +58,7 @@ final class LeaseRenewal implements BackupListener {
         snapshots = SnapshotLeases.open(call).orElse(null);
         boolean enabled = call.flags().bool(MEMBER);
         peerTls = enabled && config.peerUrls().stream().allMatch(url -> url.startsWith("https:"));
-        member = enabled ? new MemberLease(call.console(), config.name()) : null;
+        member = enabled ? new KubernetesLease(call.console(), config.name()) : null;
     }
 
     static Flag[] flags() {
@@ -76,14 +77,24 @@ final class LeaseRenewal implements BackupListener {
 
     /** Writes what is due, then waits for news. The Lease of a member that does not respond is left to expire. */
     void step(@Nullable StatusResponse status, Duration pollPeriod) throws InterruptedException {
-        MemberLease own = member;
+        KubernetesLease own = member;
         if (own != null && status != null && System.nanoTime() - heartbeatDue >= 0) {
             heartbeatDue = System.nanoTime() + heartbeatNanos;
-            renewed(() -> own.renew(status, peerTls, Instant.now()));
+            renewed(() -> renew(own, status));
         }
         if (snapshots != null) renew(snapshots);
         long nanos = own == null || status == null ? pollPeriod.toNanos() : heartbeatDue - System.nanoTime();
         news.poll(nanos, TimeUnit.NANOSECONDS);
+    }
+
+    /** Records that the member is alive, and what it has just said about its role. */
+    private void renew(KubernetesLease own, StatusResponse status) throws IOException, InterruptedException {
+        long id = status.getHeader().getMemberId();
+        String role = status.getLeader() == id ? "Leader" : "Member";
+        String holder = "%x:%x:%s".formatted(id, status.getHeader().getClusterId(), role);
+        JsonObject annotations =
+                new JsonObject().put("member.etcd.gardener.cloud/tls-enabled", Boolean.toString(peerTls));
+        own.renew(holder, Instant.now(), new JsonObject().put("annotations", annotations));
     }
 
     private void renew(SnapshotLeases leases) throws InterruptedException {
