@@ -5,9 +5,11 @@ import io.binnacle.base.text.RawText;
 import io.binnacle.base.text.ReportText;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.FlagValues;
+import io.binnacle.console.contract.ContractJson;
 import io.binnacle.console.source.Keys;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.web.Query;
+import io.binnacle.toolkit.restore.Approval;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,25 +23,13 @@ final class QueryFlags {
 
     private static final Map<String, String> KEYS =
             Map.of("etcd-key", "key", "prefix", "prefix", "namespace", "namespace");
-    private static final Map<String, String> SWITCHES = Map.of(
-            "delete-newer",
-            "deleteNewer",
-            "only-missing",
-            "onlyMissing",
-            "overwrite",
-            "overwrite",
-            "replace-recreated",
-            "replaceRecreated",
-            "with-leased",
-            "withLeased",
-            "with-held",
-            "withHeld",
-            "while-controllers-run",
-            "whileControllersRun",
-            "show-secrets",
-            "reveal");
+    private static final Map<String, String> SWITCHES = new HashMap<>(Map.of("show-secrets", "reveal"));
     private static final Map<String, String> LISTS =
             Map.of("without-key", "withoutKeys", "without-kind", "withoutKinds");
+
+    static {
+        for (Approval one : Approval.values()) SWITCHES.put(one.flag().name(), ContractJson.word(one));
+    }
 
     private QueryFlags() {}
 

@@ -76,11 +76,11 @@ final class WriteCommands {
                         SourceFlags.AT,
                         Revisions.DELETION,
                         Flag.string("undo", "reverse the changes of these revisions, such as 12-15,17"),
-                        Approval.OVERWRITE,
-                        Approval.REPLACE_RECREATED,
-                        Approval.DELETE_NEWER,
-                        Approval.WHILE_CONTROLLERS_RUN,
-                        Flag.bool("with-leased", "also put back the keys that had a lease"),
+                        Approval.OVERWRITE.flag(),
+                        Approval.REPLACE_RECREATED.flag(),
+                        Approval.DELETE_NEWER.flag(),
+                        Approval.WHILE_CONTROLLERS_RUN.flag(),
+                        Approval.WITH_LEASED.flag(),
                         Flag.of(FlagType.STRINGS, "without-kind", "", "leave out these kinds, such as pods"))
                 .exactly(0)
                 .runs(WriteCommands::runPutBack);
@@ -96,8 +96,8 @@ final class WriteCommands {
     private static Command common(Command command) {
         return command.flags(SourceFlags.flags())
                 .flags(
-                        Approval.ONLY_MISSING,
-                        Approval.WITH_HELD,
+                        Approval.ONLY_MISSING.flag(),
+                        Approval.WITH_HELD.flag(),
                         Flag.bool("show-diff", "print the lines that differ, with secrets masked"),
                         Flag.of(FlagType.STRINGS, "without-key", "", "leave out these keys"),
                         Flag.bool("force", "write although the plan names a danger"),

@@ -9,7 +9,6 @@ import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.EncryptionConfig;
 import io.binnacle.kubernetes.KubernetesPrefixes;
 import io.binnacle.mvcc.index.KeyRange;
-import io.binnacle.toolkit.restore.Approval;
 import io.binnacle.toolkit.restore.KeySelection;
 import io.binnacle.toolkit.restore.LiveCluster;
 import io.binnacle.toolkit.restore.LivePairs;
@@ -170,10 +169,7 @@ final class PlanRisksTest extends WithMember {
                 writer.connection().cluster(), writer.connection().client());
         KeySelection shop = KeySelection.namespace("shop", KubernetesPrefixes.USUAL);
         Safeguards safeguards = new Safeguards(
-                new Decoder(KubernetesPrefixes.USUAL, EncryptionConfig.EMPTY),
-                shop.shape(),
-                new Approval(false, false, false, false, false, false, false),
-                null);
+                new Decoder(KubernetesPrefixes.USUAL, EncryptionConfig.EMPTY), shop.shape(), _ -> false, null);
         try (PutBack writes = new PutBack(safeguards, UnaryOperator.identity(), folder)) {
             KeySelection nothing = new KeySelection(KeyRange.ALL, _ -> false, Scope.Shape.RANGE);
             writes.compare(new LivePairs(cluster, nothing), new LivePairs(cluster, shop), _ -> true);

@@ -5,6 +5,7 @@ import io.binnacle.archive.history.Scope;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.console.contract.Contract;
+import io.binnacle.console.contract.ContractJson;
 import io.binnacle.console.contract.PlanContract;
 import io.binnacle.console.source.FailoverClient;
 import io.binnacle.console.source.Problem;
@@ -36,6 +37,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -135,8 +137,9 @@ public final class Plans implements Closeable {
     /** {@code adds} is the verb for the keys that are missing. */
     PlanContract.UndoPlan make(Draft draft, Query choices, String adds, @Nullable String command) throws IOException {
         long clusterId = clusterId();
-        Safeguards safeguards = new Safeguards(
-                source.decoder(), draft.keys.shape(), approval(choices, draft.deletes), draft.reversal.deleted());
+        Predicate<Approval> asked =
+                one -> one == Approval.DELETE_NEWER ? draft.deletes : choices.flag(ContractJson.word(one));
+        Safeguards safeguards = new Safeguards(source.decoder(), draft.keys.shape(), asked, draft.reversal.deleted());
         Scratch directory = Scratch.in(source.scratch());
         PutBack writes = new PutBack(safeguards, draft.original, directory.path());
         Plan plan = new Plan(writes, directory, new HashMap<>(), clusterId, draft.subject);
@@ -185,17 +188,6 @@ public final class Plans implements Closeable {
         } finally {
             if (!kept) plan.close();
         }
-    }
-
-    private static Approval approval(Query choices, boolean deletes) {
-        return new Approval(
-                choices.flag("onlyMissing"),
-                choices.flag("overwrite"),
-                choices.flag("replaceRecreated"),
-                deletes,
-                choices.flag("withHeld"),
-                choices.flag("withLeased"),
-                choices.flag("whileControllersRun"));
     }
 
     private String danger(Draft draft, UndoFilter filter, PutBack writes) throws IOException {

@@ -39,7 +39,7 @@ public final class ContractJson {
     }
 
     /** A constant's name in lower camel case. */
-    static String word(Enum<?> constant) {
+    public static String word(Enum<?> constant) {
         return NEXT_WORD
                 .matcher(ReportText.of(constant))
                 .replaceAll(next -> next.group(1).toUpperCase(Locale.ROOT));

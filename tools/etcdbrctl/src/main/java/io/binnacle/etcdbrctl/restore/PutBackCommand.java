@@ -78,7 +78,7 @@ public final class PutBackCommand {
             throw Options.invalid(
                     "say from when: --before-deletion, --before-change-of, --to-revision, --to-time or --latest");
         }
-        if (!KeySelection.isGiven(flags) && flags.bool(Approval.DELETE_NEWER.name())) {
+        if (!KeySelection.isGiven(flags) && given(Approval.DELETE_NEWER)) {
             throw Options.invalid("--delete-newer needs --etcd-key, --prefix or --namespace");
         }
         if (flags.bool(BEFORE_DELETION) && flags.given("before-change-of")) {
@@ -113,13 +113,13 @@ public final class PutBackCommand {
                         Revisions.DELETION,
                         Flag.bool(ALLOW_OTHER, "write although the backup is of another cluster"),
                         Flag.bool("yes", "write without asking").letter('y'),
-                        Approval.ONLY_MISSING,
-                        Approval.OVERWRITE,
-                        Approval.REPLACE_RECREATED,
-                        Approval.WITH_HELD,
-                        Approval.WHILE_CONTROLLERS_RUN,
+                        Approval.ONLY_MISSING.flag(),
+                        Approval.OVERWRITE.flag(),
+                        Approval.REPLACE_RECREATED.flag(),
+                        Approval.WITH_HELD.flag(),
+                        Approval.WHILE_CONTROLLERS_RUN.flag(),
                         Flag.bool("dry-run", "only show the differences"),
-                        Approval.DELETE_NEWER,
+                        Approval.DELETE_NEWER.flag(),
                         Flag.bool(
                                 ALLOW_UNUSED, "write values that are not encrypted as any live value of their kind is"))
                 .exactly(0)
@@ -196,22 +196,12 @@ public final class PutBackCommand {
     /** The keys of a deletion were found by the prefixes that were known then, so those stay. */
     private Safeguards safeguards(Replayed past, @Nullable ArchivedDeletion undone) throws IOException {
         if (undone == null) prefixes.learn(past);
-        return new Safeguards(decoder, shape, approval(), undone == null ? null : undone.keys());
+        return new Safeguards(decoder, shape, this::given, undone == null ? null : undone.keys());
     }
 
-    private Approval approval() {
-        return new Approval(
-                given(Approval.ONLY_MISSING),
-                given(Approval.OVERWRITE),
-                given(Approval.REPLACE_RECREATED),
-                given(Approval.DELETE_NEWER),
-                given(Approval.WITH_HELD),
-                /* withLeased= */ true,
-                given(Approval.WHILE_CONTROLLERS_RUN));
-    }
-
-    private boolean given(Flag flag) {
-        return flags.bool(flag.name());
+    /** Here {@code --leases} decides about the keys that had a lease. */
+    private boolean given(Approval approval) {
+        return approval == Approval.WITH_LEASED || flags.bool(approval.flag().name());
     }
 
     private boolean admit(Difference write) {

@@ -296,7 +296,7 @@ public final class PutBack implements Closeable {
             if (System.nanoTime() - endNanos >= 0)
                 throw new IOException(
                         "nothing was written, since kube-controller-manager still runs: stop it, or add --"
-                                + Approval.WHILE_CONTROLLERS_RUN.name());
+                                + Approval.WHILE_CONTROLLERS_RUN.flag().name());
         }
     }
 

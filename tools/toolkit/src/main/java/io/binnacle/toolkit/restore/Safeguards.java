@@ -9,6 +9,7 @@ import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.toolkit.cli.Log;
 import java.io.IOException;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ public final class Safeguards {
 
     private final Decoder decoder;
     private final Scope.Shape shape;
-    private final Approval approval;
+    private final Set<Approval> approvals = EnumSet.allOf(Approval.class);
     private final boolean overwrites;
     private final Predicate<Bytes> deleted;
     /** The old uids of the objects that will not come back, because they or their owners were made anew. */
@@ -39,13 +40,18 @@ public final class Safeguards {
     private final Map<Omission, Long> met = new EnumMap<>(Omission.class);
 
     /** {@code deleted} picks the keys of the deletion to undo, and is null for going back to a moment. */
-    public Safeguards(Decoder decoder, Scope.Shape shape, Approval approval, @Nullable Predicate<Bytes> deleted) {
+    public Safeguards(
+            Decoder decoder, Scope.Shape shape, Predicate<Approval> asked, @Nullable Predicate<Bytes> deleted) {
         this.decoder = decoder;
         this.shape = shape;
-        this.approval = approval;
+        approvals.removeIf(asked.negate());
         this.deleted = deleted == null ? _ -> true : deleted;
         boolean named = deleted == null && shape != Scope.Shape.NAMESPACE;
-        overwrites = !approval.onlyMissing() && (approval.overwrite() || approval.deleteNewer() || named);
+        overwrites = !asks(Approval.ONLY_MISSING) && (asks(Approval.OVERWRITE) || asks(Approval.DELETE_NEWER) || named);
+    }
+
+    private boolean asks(Approval approval) {
+        return approvals.contains(approval);
     }
 
     /** Whether keys that exist get their old values. */
@@ -54,7 +60,7 @@ public final class Safeguards {
     }
 
     boolean waitsForControllers() {
-        return !approval.whileControllersRun();
+        return !asks(Approval.WHILE_CONTROLLERS_RUN);
     }
 
     Decoder decoder() {
@@ -70,7 +76,7 @@ public final class Safeguards {
 
     /** Whether a key that differs is none of the plan's business: it is newer, or the deletion did not touch it. */
     boolean ignores(Difference difference) {
-        if (difference.to() == null) return !approval.deleteNewer();
+        if (difference.to() == null) return !asks(Approval.DELETE_NEWER);
         return difference.from() != null && !deleted.test(difference.key());
     }
 
@@ -96,12 +102,13 @@ public final class Safeguards {
         if (isRecreated(write)) {
             if (stands(Omission.RECREATED, replaces())) return Omission.RECREATED;
         } else if (write.kind() == Difference.Kind.CHANGED && !unmarks(write)) {
-            if (stands(Omission.EXISTS, overwrites)) return approval.onlyMissing() ? Omission.PRESENT : Omission.EXISTS;
+            if (stands(Omission.EXISTS, overwrites))
+                return asks(Approval.ONLY_MISSING) ? Omission.PRESENT : Omission.EXISTS;
         }
         if (isOrphan(write)) return Omission.ORPHAN;
         // A leased key is often a lock.
-        if (hasLease(write.from())) return stands(Omission.HELD, approval.withHeld()) ? Omission.HELD : null;
-        return hasLease(write.to()) && stands(Omission.LEASED, approval.withLeased()) ? Omission.LEASED : null;
+        if (hasLease(write.from())) return stands(Omission.HELD, asks(Approval.WITH_HELD)) ? Omission.HELD : null;
+        return hasLease(write.to()) && stands(Omission.LEASED, asks(Approval.WITH_LEASED)) ? Omission.LEASED : null;
     }
 
     /** Whether to leave a key out gives the user less than they named. Nobody names a namespace for its Events. */
@@ -110,18 +117,18 @@ public final class Safeguards {
         if (object != null && object.isEvent()) return false;
         return switch (omission) {
             case PRESENT, OTHER_DELETION, DECLINED -> false;
-            case RECREATED, HELD -> !approval.onlyMissing();
+            case RECREATED, HELD -> !asks(Approval.ONLY_MISSING);
             case UNREADABLE, EXISTS, ORPHAN, LEASED -> true;
         };
     }
 
     /** An object that is marked for deletion is as good as missing. */
     private boolean unmarks(Difference write) {
-        return !approval.onlyMissing() && isTerminating(write.from()) && !isTerminating(write.to());
+        return !asks(Approval.ONLY_MISSING) && isTerminating(write.from()) && !isTerminating(write.to());
     }
 
     private boolean replaces() {
-        return approval.replaceRecreated() && !approval.onlyMissing();
+        return asks(Approval.REPLACE_RECREATED) && !asks(Approval.ONLY_MISSING);
     }
 
     private boolean stands(Omission objection, boolean waived) {
