@@ -46,8 +46,6 @@ public final class Backups implements History {
      */
     public record Holdings(@Nullable Timeline timeline, List<Span> spans, String fault) {}
 
-    private record Replay(FileStore store, Scratch directory) {}
-
     private final Archive archive;
     private final LongSupplier clusterId;
     private final Path scratch;
@@ -55,7 +53,7 @@ public final class Backups implements History {
     private final Consumer<Change> observer;
     private final Log log;
     private final EditJournal journal = new EditJournal();
-    private final Jobs<Replay> replays = new Jobs<>(REPLAYS_MAX, this::dispose);
+    private final Jobs<FileStore> replays;
     private final ProgressMeter progress = new ProgressMeter("Reading the backups");
     private volatile @Nullable Holdings holdings;
     private final CountDownLatch unread = new CountDownLatch(1);
@@ -77,6 +75,7 @@ public final class Backups implements History {
         this.scratch = scratch;
         this.decoder = decoder;
         this.log = log;
+        replays = FileStore.cache(REPLAYS_MAX, log);
     }
 
     public String location() {
@@ -225,13 +224,13 @@ public final class Backups implements History {
     public @Nullable Store storeAt(long revision) throws IOException {
         Timeline timeline = known().timeline;
         if (timeline == null) return null;
-        Replay replay = replays.find(one -> one.store.oldest() <= revision && revision <= one.store.newest());
-        if (replay != null) return replay.store;
+        FileStore replay = replays.find(one -> one.oldest() <= revision && revision <= one.newest());
+        if (replay != null) return replay;
         String what = "Restoring revision " + revision + " from the backups";
-        return replays.await(revision, what, Source.WAIT_NANOS, told -> replay(timeline, revision, told)).store;
+        return replays.await(revision, what, Source.WAIT_NANOS, told -> replay(timeline, revision, told));
     }
 
-    private Replay replay(Timeline timeline, long revision, ProgressMeter told) throws IOException {
+    private FileStore replay(Timeline timeline, long revision, ProgressMeter told) throws IOException {
         Plan plan = plan(timeline, new Target.Revision(revision));
         for (Timeline.Span span : timeline.spans(_ -> true)) {
             if (revision < span.from().last() || revision >= span.to().last()) continue;
@@ -246,7 +245,7 @@ public final class Backups implements History {
         Scratch directory = Scratch.in(scratch);
         try {
             Replayed past = ArchiveHistory.replay(archive, plan, directory.path(), told::set, log::warn);
-            return new Replay(new FileStore(past.database(), past::leaseTtl, directory.path()), directory);
+            return new FileStore(past.database(), past::leaseTtl, directory);
         } catch (IOException | RuntimeException failure) {
             directory.close();
             throw failure;
@@ -258,14 +257,6 @@ public final class Backups implements History {
             return archive.plan(target, timeline.id());
         } catch (Unrestorable why) {
             throw new Problem(Problem.Kind.GONE, Log.describe(why));
-        }
-    }
-
-    private void dispose(Replay replay) {
-        try (Scratch _ = replay.directory) {
-            replay.store.close();
-        } catch (IOException failure) {
-            log.warn("cannot remove a restored database: " + Log.describe(failure));
         }
     }
 

@@ -60,7 +60,7 @@ public record ChangeReader(Source source) {
         long revision = source.checkedSnapshots().newestWith(KeyRange.point(key), last);
         Store store = revision == 0 ? null : source.snapshots().storeAt(revision);
         List<Change> found = new ArrayList<>();
-        if (store != null) follow(key, store, store.spans().getFirst(), revision, countMax, found);
+        if (store != null) follow(key, store, store.span(), revision, countMax, found);
         return found;
     }
 

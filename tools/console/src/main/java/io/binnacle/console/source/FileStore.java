@@ -10,8 +10,9 @@ import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.restore.Database;
 import io.binnacle.restore.DatabaseFacts;
 import io.binnacle.restore.OrderedPairs;
+import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.store.Scratch;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,20 +32,31 @@ final class FileStore implements Store {
     private final Database database;
     private final DatabaseFacts facts;
     private final Ttls ttls;
-    private final Path scratch;
+    private final Scratch directory;
     private boolean surveyed;
 
-    /** Takes ownership of the database. Keys are sorted in the scratch directory, without their values. */
-    FileStore(Database database, Ttls ttls, Path scratch) throws IOException {
+    /** Takes ownership of the database and of a directory, in which keys are sorted without their values. */
+    FileStore(Database database, Ttls ttls, Scratch directory) throws IOException {
         this.database = database;
         this.ttls = ttls;
-        this.scratch = scratch;
+        this.directory = directory;
         try {
             facts = database.facts();
         } catch (IOException malformed) {
             database.close();
             throw malformed;
         }
+    }
+
+    /** Keeps the last few stores open that were used. */
+    static Jobs<FileStore> cache(int countMax, Log log) {
+        return new Jobs<>(countMax, store -> {
+            try {
+                store.close();
+            } catch (IOException failure) {
+                log.warn("cannot remove a temporary database: " + Log.describe(failure));
+            }
+        });
     }
 
     DatabaseFacts facts() {
@@ -81,7 +93,7 @@ final class FileStore implements Store {
 
     @Override
     public OrderedPairs pairs(long revision, KeyRange range, Predicate<Bytes> keys) throws IOException {
-        return database.pairs(revision, key -> range.contains(key) && keys.test(key), scratch);
+        return database.pairs(revision, key -> range.contains(key) && keys.test(key), directory.path());
     }
 
     /** Shows all records, once. */
@@ -140,6 +152,8 @@ final class FileStore implements Store {
 
     @Override
     public void close() throws IOException {
-        database.close();
+        try (directory) {
+            database.close();
+        }
     }
 }

@@ -56,26 +56,27 @@ final class Inspection {
         try (Scratch directory = Scratch.in(scratch)) {
             Path plain = content.plain(directory.path());
             try (Database database = Database.open(plain)) {
-                check(entry, database, SnapshotHash.check(plain, progress));
+                check(entry, database, SnapshotHash.check(plain, progress), directory);
             } catch (IOException unreadable) {
                 leaveOut(entry, DatabaseFacts.revisionMax(plain), SnapshotFile.reason(unreadable, plain));
             }
         }
     }
 
-    private void check(TreeEntry entry, Database database, SnapshotHash hash) throws IOException {
+    private void check(TreeEntry entry, Database database, SnapshotHash hash, Scratch directory) throws IOException {
         if (hash == SnapshotHash.WRONG) {
             leaveOut(entry, database.facts().revision(), "its checksum is wrong");
         } else if (database.hasKeyBucket()) {
-            saved.add(describe(entry, database, hash));
+            saved.add(describe(entry, database, hash, directory));
         } else {
             keyless++; // another program's, or that of "etcdctl backup", which saves only the v2 store
         }
     }
 
-    private Saved describe(TreeEntry entry, Database database, SnapshotHash hash) throws IOException {
+    private Saved describe(TreeEntry entry, Database database, SnapshotHash hash, Scratch directory)
+            throws IOException {
         long last = database.facts().revision(); // first, as a store would close a database that has no facts
-        FileStore store = new FileStore(database, database::leaseTtl, scratch);
+        FileStore store = new FileStore(database, database::leaseTtl, directory);
         AtomicReference<Instant> time = new AtomicReference<>(entry.modified());
         AtomicReference<Bytes> key = new AtomicReference<>(Bytes.EMPTY);
         database.changes(Math.max(1, last - TAIL_REVISIONS), last, (_, pair) -> {

@@ -4,15 +4,14 @@ import io.binnacle.restore.Database;
 import io.binnacle.restore.MalformedDatabase;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.store.Scratch;
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An open snapshot. A packed one is unpacked into a directory that ends with this object. */
-record SnapshotFile(TreeEntry entry, Path plain, FileStore store, Scratch directory) implements Closeable {
+/** An open snapshot. A packed one is unpacked into a directory that ends with the store. */
+record SnapshotFile(TreeEntry entry, Path plain, FileStore store) {
     /** Opens a snapshot that was found in a file before. */
     static SnapshotFile open(TreeEntry entry, Path scratch, ProgressMeter progress) throws IOException {
         Scratch directory = Scratch.in(scratch);
@@ -61,8 +60,7 @@ record SnapshotFile(TreeEntry entry, Path plain, FileStore store, Scratch direct
     private static SnapshotFile of(TreeEntry entry, Path plain, Scratch directory) throws Problem {
         try {
             Database database = Database.open(plain);
-            return new SnapshotFile(
-                    entry, plain, new FileStore(database, database::leaseTtl, directory.path()), directory);
+            return new SnapshotFile(entry, plain, new FileStore(database, database::leaseTtl, directory));
         } catch (IOException unreadable) {
             throw new Problem(Problem.Kind.UNAVAILABLE, Log.printable(entry.path()) + ": " + reason(unreadable, plain));
         }
@@ -75,12 +73,5 @@ record SnapshotFile(TreeEntry entry, Path plain, FileStore store, Scratch direct
         return failure instanceof MalformedDatabase
                 ? "it is damaged (" + reason + "): use another copy"
                 : reason + ": if a member is using it, give --endpoints instead";
-    }
-
-    @Override
-    public void close() throws IOException {
-        try (directory) {
-            store.close();
-        }
     }
 }

@@ -42,7 +42,7 @@ public final class Snapshots implements History {
     private final Path scratch;
     private final ChangeClassifier changes;
     private final Log log;
-    private final Jobs<SnapshotFile> open = new Jobs<>(OPEN_MAX, this::dispose);
+    private final Jobs<FileStore> open;
     private final Jobs<SnapshotCatalog> catalogs = new Jobs<>(1, _ -> {});
     private final Jobs<Long> searches = new Jobs<>(OPEN_MAX, _ -> {});
     private final Map<TreeEntry, Findings> inspected = new ConcurrentHashMap<>();
@@ -55,6 +55,7 @@ public final class Snapshots implements History {
         this.scratch = scratch;
         this.log = log;
         changes = new ChangeClassifier(decoder);
+        open = FileStore.cache(OPEN_MAX, log);
     }
 
     /** What the last finished look has found. */
@@ -102,7 +103,7 @@ public final class Snapshots implements History {
             known = all.comparedWith(file.store());
             return file;
         } catch (IOException unreadable) {
-            file.close();
+            file.store().close();
             throw unreadable;
         }
     }
@@ -212,9 +213,9 @@ public final class Snapshots implements History {
     }
 
     private FileStore store(Saved saved) throws IOException {
-        IOFunction<ProgressMeter, SnapshotFile> opening = told -> SnapshotFile.open(saved.entry(), scratch, told);
-        return open.await(saved, "Opening " + saved.name(), Source.WAIT_NANOS, opening)
-                .store();
+        IOFunction<ProgressMeter, FileStore> opening =
+                told -> SnapshotFile.open(saved.entry(), scratch, told).store();
+        return open.await(saved, "Opening " + saved.name(), Source.WAIT_NANOS, opening);
     }
 
     /** The last revision up to a limit at which a snapshot ends with an unmarked key of the range, or 0. */
@@ -232,14 +233,6 @@ public final class Snapshots implements History {
             }
             return 0L;
         });
-    }
-
-    private void dispose(SnapshotFile file) {
-        try {
-            file.close();
-        } catch (IOException failure) {
-            log.warn("cannot remove an unpacked snapshot: " + Log.describe(failure));
-        }
     }
 
     @Override

@@ -254,7 +254,7 @@ public final class Source implements Closeable {
     @Nullable
     Span held() throws IOException {
         try {
-            return store.spans().getFirst();
+            return store.span();
         } catch (Problem problem) {
             if (problem.kind() != Problem.Kind.UNAVAILABLE
                     || (timeline() == null && snapshots.spans().isEmpty())) throw problem;
@@ -327,7 +327,7 @@ public final class Source implements Closeable {
 
     /** The moment that a text names, as for {@link #revision}. */
     public RevisionView at(String moment) throws IOException {
-        return moment.isEmpty() ? view(store, store, store.newest()) : at(revision(moment));
+        return moment.isEmpty() ? view(store.origin(), store, store.newest()) : at(revision(moment));
     }
 
     /** The moment after a revision, from the store, a snapshot or the backups. */
@@ -336,11 +336,11 @@ public final class Source implements Closeable {
         if (held != null && revision > held.last()) {
             throw Problem.invalid("revision " + revision + " lies ahead: the newest is " + held.last());
         }
-        if (held != null && revision >= held.first()) return view(store, store, revision);
+        if (held != null && revision >= held.first()) return view(store.origin(), store, revision);
         checkedSnapshots();
         for (History past : pasts) {
             Store from = past.storeAt(revision);
-            if (from != null) return view(past, from, revision);
+            if (from != null) return view(past instanceof Backups ? Origin.BACKUP : Origin.SNAPSHOT, from, revision);
         }
         String advice =
                 backups == null ? snapshots.advice(revision) : backups.known().fault();
@@ -349,8 +349,8 @@ public final class Source implements Closeable {
                 "revision " + revision + " is compacted, and the oldest is " + store.oldest() + ": " + advice);
     }
 
-    private RevisionView view(History holder, Store from, long revision) {
-        return new RevisionView(from, new RevisionView.Shown(revision, time(revision), holder.origin()), nanos -> {
+    private RevisionView view(Origin origin, Store from, long revision) {
+        return new RevisionView(from, new RevisionView.Shown(revision, time(revision), origin), nanos -> {
             boolean mirrored = from.equals(store) && (!threads.isEmpty() || nanos <= 0);
             PackedIndex index = mirrored ? mirror.at(revision, nanos) : null;
             return index == null ? scanned(from, revision, nanos) : index;
@@ -471,7 +471,7 @@ public final class Source implements Closeable {
     public void close() throws IOException {
         threads.forEach(Thread::interrupt);
         try (Scratch _ = scratch;
-                Closeable _ = file == null ? store : file;
+                Store _ = store;
                 Snapshots _ = snapshots;
                 Backups _ = backups;
                 Jobs<SnapshotHash> _ = hashes;

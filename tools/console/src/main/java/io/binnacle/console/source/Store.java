@@ -6,6 +6,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.kubernetes.PrefixSurvey;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.restore.OrderedPairs;
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Keys with their history since the last compaction. Thread-safe. */
-public sealed interface Store extends History permits ClusterStore, FileStore {
+public sealed interface Store extends Closeable permits ClusterStore, FileStore {
     /** The times of a lease. The remaining time is null in a file, where no time passes. */
     record Lease(long grantedSeconds, @Nullable Long remainingSeconds) {}
 
@@ -36,14 +37,13 @@ public sealed interface Store extends History permits ClusterStore, FileStore {
 
     long newest() throws IOException;
 
-    @Override
-    default List<Span> spans() throws IOException {
-        return List.of(new Span(oldest(), newest(), origin()));
+    /** The revisions that it holds. */
+    default Span span() throws IOException {
+        return new Span(oldest(), newest(), origin());
     }
 
-    @Override
-    default Store storeAt(long revision) {
-        return this;
+    default Origin origin() {
+        return this instanceof ClusterStore ? Origin.CLUSTER : Origin.SNAPSHOT;
     }
 
     /** The key at a revision, or null. Its mod revision, if that is not 0, spares a search. */
