@@ -65,6 +65,12 @@ public final class Decoder {
         return decode(pair.key(), pair.value(), pair.modRevision());
     }
 
+    /** One side of a difference, which is null where the key does not exist. */
+    public @Nullable Decoded decode(@Nullable KeyValue pair, boolean reveal) {
+        if (pair == null) return null;
+        return reveal ? decode(pair).revealed() : decode(pair);
+    }
+
     /**
      * Decodes a value, with its secrets masked. What cannot be decoded becomes text or hex, with a note that says why.
      *

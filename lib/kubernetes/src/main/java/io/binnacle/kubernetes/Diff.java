@@ -15,10 +15,10 @@ public record Diff(List<Hunk> hunks, boolean truncated) {
     private static final int CONTEXT = 3;
 
     /** Consecutive lines. Each value's first line is number 1. */
-    public record Hunk(int beforeStart, int afterStart, List<Line> lines) {}
+    public record Hunk(int fromLine, int toLine, List<Line> lines) {}
 
-    /** A line without its line feed. The sign is {@code -}, {@code +} or a space. */
-    public record Line(char sign, String text) {}
+    /** A line without its line feed. Its operation is {@code -}, {@code +} or a space. */
+    public record Line(char op, String text) {}
 
     /**
      * Compares two values, of which either may be missing. An object's {@code resourceVersion} is left out. A masked
@@ -59,11 +59,11 @@ public record Diff(List<Hunk> hunks, boolean truncated) {
     public String unified() {
         StringBuilder text = new StringBuilder();
         for (Hunk hunk : hunks) {
-            text.append("@@ -").append(range(hunk.beforeStart(), hunk.lines(), '+'));
-            text.append(" +").append(range(hunk.afterStart(), hunk.lines(), '-'));
+            text.append("@@ -").append(range(hunk.fromLine(), hunk.lines(), '+'));
+            text.append(" +").append(range(hunk.toLine(), hunk.lines(), '-'));
             text.append(" @@\n");
             for (Line line : hunk.lines()) {
-                text.append(line.sign()).append(line.text()).append('\n');
+                text.append(line.op()).append(line.text()).append('\n');
             }
         }
         return truncated ? text + "(too long to compare in full)\n" : text.toString();
@@ -87,7 +87,7 @@ public record Diff(List<Hunk> hunks, boolean truncated) {
 
     private static boolean isNearChange(List<Line> script, int at) {
         for (int near = Math.max(0, at - CONTEXT); near <= Math.min(script.size() - 1, at + CONTEXT); near++) {
-            if (script.get(near).sign() != ' ') return true;
+            if (script.get(near).op() != ' ') return true;
         }
         return false;
     }
@@ -95,7 +95,7 @@ public record Diff(List<Hunk> hunks, boolean truncated) {
     private static int count(List<Line> lines, char sign) {
         int count = 0;
         for (Line line : lines) {
-            if (line.sign() == sign) count++;
+            if (line.op() == sign) count++;
         }
         return count;
     }

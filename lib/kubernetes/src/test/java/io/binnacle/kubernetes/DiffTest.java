@@ -51,7 +51,7 @@ final class DiffTest {
     void textsWithNothingInCommonAreReplacedAndCut() {
         Diff diff = Diff.of(numbers(50_000, "a"), numbers(50_000, "b"));
         assertThat(diff.truncated()).isTrue();
-        assertThat(diff.hunks().getFirst().lines()).allMatch(line -> line.sign() == '-');
+        assertThat(diff.hunks().getFirst().lines()).allMatch(line -> line.op() == '-');
         assertThat(diff.hunks().getFirst().lines()).hasSize(Diff.SHOWN_LINES_MAX);
         String many = "\n".repeat(Diff.COMPARED_LINES_MAX);
         assertThat(Diff.of(many + "a", many + "b").unified()).isEqualTo("(too long to compare in full)\n");
@@ -67,7 +67,7 @@ final class DiffTest {
 
     private static List<String> without(char sign, List<Diff.Line> script) {
         return script.stream()
-                .filter(line -> line.sign() != sign)
+                .filter(line -> line.op() != sign)
                 .map(Diff.Line::text)
                 .toList();
     }

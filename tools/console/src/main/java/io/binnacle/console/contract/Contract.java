@@ -18,6 +18,7 @@ import io.binnacle.console.source.RevisionView.Shown;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.source.Span;
 import io.binnacle.console.source.Summaries;
+import io.binnacle.kubernetes.Diff.Hunk;
 import io.binnacle.kubernetes.ValueFormat;
 import io.binnacle.toolkit.restore.Difference;
 import java.lang.annotation.Retention;
@@ -351,12 +352,6 @@ public interface Contract {
      */
     record Diff(
             Bytes key, @Nullable Long from, @Nullable Long to, boolean masked, boolean truncated, List<Hunk> hunks) {}
-
-    /** Neighbouring lines of a diff. Lines count from 1. */
-    record Hunk(int fromLine, int toLine, List<Line> lines) {}
-
-    /** A line that is kept, removed or added. */
-    record Line(@TypeScript("' ' | '-' | '+'") char op, String text) {}
 
     /**
      * The whole history, from the oldest to the newest revision that can be shown.

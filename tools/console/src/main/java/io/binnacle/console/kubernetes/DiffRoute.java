@@ -10,7 +10,6 @@ import io.binnacle.kubernetes.Decoded;
 import io.binnacle.kubernetes.Diff;
 import io.binnacle.kubernetes.View;
 import java.io.IOException;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The lines in which a key differs between two moments. */
@@ -30,8 +29,8 @@ public record DiffRoute(Source source) {
 
     /** The same for two values that are at hand. */
     public Contract.Diff between(@Nullable KeyValue from, @Nullable KeyValue to, Query query) throws Problem {
-        Decoded before = decode(from, query.flag("reveal"));
-        Decoded after = decode(to, query.flag("reveal"));
+        Decoded before = source.decoder().decode(from, query.flag("reveal"));
+        Decoded after = source.decoder().decode(to, query.flag("reveal"));
         Diff diff = Diff.of(before, after, new View(View.Syntax.YAML, query.flag("managedFields")));
         return new Contract.Diff(
                 query.key("key"),
@@ -39,19 +38,6 @@ public record DiffRoute(Source source) {
                 to == null ? null : to.modRevision(),
                 (before != null && before.isMasked()) || (after != null && after.isMasked()),
                 diff.truncated(),
-                diff.hunks().stream().map(DiffRoute::describe).toList());
-    }
-
-    private static Contract.Hunk describe(Diff.Hunk hunk) {
-        List<Contract.Line> lines = hunk.lines().stream()
-                .map(line -> new Contract.Line(line.sign(), line.text()))
-                .toList();
-        return new Contract.Hunk(hunk.beforeStart(), hunk.afterStart(), lines);
-    }
-
-    private @Nullable Decoded decode(@Nullable KeyValue pair, boolean reveal) {
-        if (pair == null) return null;
-        Decoded decoded = source.decoder().decode(pair);
-        return reveal ? decoded.revealed() : decoded;
+                diff.hunks());
     }
 }

@@ -7,10 +7,10 @@ import io.binnacle.console.source.Keys;
 import io.binnacle.console.source.RevisionView;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.KubernetesKey;
+import io.binnacle.toolkit.restore.Difference;
 import io.binnacle.toolkit.restore.Difference.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,8 +28,8 @@ final class Differences {
     private final Decoder decoder;
     private final Group chosen;
     private final BiPredicate<Bytes, Kind> listed;
-    private final Map<Kind, Long> total = new EnumMap<>(Kind.class);
-    private final Map<Group, Map<Kind, Long>> groups = new TreeMap<>(
+    private final Difference.Counts total = new Difference.Counts();
+    private final Map<Group, Difference.Counts> groups = new TreeMap<>(
             Comparator.comparing(Group::namespace).thenComparing(Group::kind).thenComparing(Group::plain));
     private final TreeMap<Bytes, Contract.ComparedKey> keys = new TreeMap<>();
     private boolean more;
@@ -44,8 +44,8 @@ final class Differences {
     void add(Bytes key, Kind kind) {
         Group group = group(key);
         if (groups.size() >= GROUPS_MAX && !groups.containsKey(group)) group = REST;
-        total.merge(kind, 1L, Long::sum);
-        groups.computeIfAbsent(group, _ -> new EnumMap<>(Kind.class)).merge(kind, 1L, Long::sum);
+        total.count(kind);
+        groups.computeIfAbsent(group, _ -> new Difference.Counts()).count(kind);
         if (!chosen.namespace().isEmpty() && !chosen.namespace().equals(group.namespace())) return;
         if (!chosen.kind().isEmpty() && !chosen.kind().equals(group.kind())) return;
         if (!listed.test(key, kind)) return;
@@ -69,12 +69,9 @@ final class Differences {
 
     Contract.Comparison between(RevisionView from, RevisionView to) {
         List<Contract.Group> rows = new ArrayList<>();
-        groups.forEach((group, counts) ->
-                rows.add(new Contract.Group(group.namespace(), group.kind(), group.plain(), counts(counts))));
-        return new Contract.Comparison(from.shown(), to.shown(), counts(total), rows, List.copyOf(keys.values()), more);
-    }
-
-    private static Contract.Counts counts(Map<Kind, Long> counts) {
-        return new Contract.Counts(kind -> counts.getOrDefault(kind, 0L));
+        groups.forEach((group, counts) -> rows.add(
+                new Contract.Group(group.namespace(), group.kind(), group.plain(), new Contract.Counts(counts::of))));
+        return new Contract.Comparison(
+                from.shown(), to.shown(), new Contract.Counts(total::of), rows, List.copyOf(keys.values()), more);
     }
 }

@@ -39,12 +39,20 @@ class ContractTest {
 
         """.formatted(COMMAND);
     private static final Map<Class<?>, String> SIMPLE = Map.of(
-            String.class, "string",
-            Bytes.class, "Key",
-            Instant.class, "Time",
-            boolean.class, "boolean",
-            int.class, "number",
-            long.class, "number");
+            String.class,
+            "string",
+            Bytes.class,
+            "Key",
+            Instant.class,
+            "Time",
+            boolean.class,
+            "boolean",
+            char.class,
+            "\" \" | \"-\" | \"+\"", // only a line of a diff has one
+            int.class,
+            "number",
+            long.class,
+            "number");
 
     private final Map<String, String> declarations = new TreeMap<>();
 

@@ -10,7 +10,6 @@ import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Console;
 import io.binnacle.command.Flag;
 import io.binnacle.command.Invocation;
-import io.binnacle.kubernetes.Decoded;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.Diff;
 import io.binnacle.kubernetes.View;
@@ -62,7 +61,7 @@ record DiffRows(Layout layout, boolean values, @Nullable Decoder decoder) {
         String change = difference.kind().word();
         String diff = decoder == null
                 ? ""
-                : Diff.of(decode(decoder, difference.from()), decode(decoder, difference.to()), View.YAML)
+                : Diff.of(decoder.decode(difference.from(), values), decoder.decode(difference.to(), values), View.YAML)
                         .unified();
         if (layout == Layout.JSON) {
             JsonObject json = json(difference.key())
@@ -73,12 +72,6 @@ record DiffRows(Layout layout, boolean values, @Nullable Decoder decoder) {
         }
         return line(change, difference.key(), text(difference.from()) + " -> " + text(difference.to()))
                 + diff.lines().map(each -> "\n    " + each).collect(Collectors.joining());
-    }
-
-    private @Nullable Decoded decode(Decoder decoder, @Nullable KeyValue pair) {
-        if (pair == null) return null;
-        Decoded decoded = decoder.decode(pair);
-        return values ? decoded.revealed() : decoded;
     }
 
     String skipped(Bytes key, String reason) {

@@ -1,6 +1,5 @@
 package io.binnacle.etcdbrctl.restore;
 
-import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.base.text.RawText;
 import io.binnacle.kubernetes.KubernetesKey;
@@ -15,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Counts the keys of a restore by kind and by namespace, and how they differ from the live cluster's. */
 final class KeyBreakdown {
@@ -35,16 +35,11 @@ final class KeyBreakdown {
         this.compared = compared;
     }
 
-    static KeyBreakdown of(OrderedPairs restored, KubernetesPrefixes prefixes) throws IOException {
-        KeyBreakdown breakdown = new KeyBreakdown(prefixes, false);
-        for (KeyValue pair; (pair = restored.next()) != null; ) breakdown.count(new Difference(null, pair));
-        return breakdown;
-    }
-
-    static KeyBreakdown against(OrderedPairs live, OrderedPairs restored, KubernetesPrefixes prefixes)
+    /** Without the live cluster's keys, nothing is compared. */
+    static KeyBreakdown of(@Nullable OrderedPairs live, OrderedPairs restored, KubernetesPrefixes prefixes)
             throws IOException {
-        KeyBreakdown breakdown = new KeyBreakdown(prefixes, true);
-        Difference.each(live, restored, breakdown::count);
+        KeyBreakdown breakdown = new KeyBreakdown(prefixes, live != null);
+        Difference.each(live == null ? () -> null : live, restored, breakdown::count);
         return breakdown;
     }
 

@@ -221,13 +221,13 @@ public final class RestoreCommand {
         if (cluster != null) {
             try (LiveCluster live = new LiveCluster(cluster);
                     OrderedPairs restored = past.pairs(KeySelection.ALL, scratch)) {
-                return KeyBreakdown.against(new LivePairs(live, KeySelection.ALL), restored, prefixes);
+                return KeyBreakdown.of(new LivePairs(live, KeySelection.ALL), restored, prefixes);
             } catch (LiveCluster.Failed e) {
                 log.warn("cannot compare with the live cluster: " + e.getMessage());
             }
         }
         try (OrderedPairs restored = past.pairs(KeySelection.ALL, scratch)) {
-            return KeyBreakdown.of(restored, prefixes);
+            return KeyBreakdown.of(null, restored, prefixes);
         }
     }
 
