@@ -1,13 +1,10 @@
 package io.binnacle.etcdbrctl;
 
-import io.binnacle.base.Threads;
 import io.binnacle.command.Console;
-import io.binnacle.command.NativeLine;
 import io.binnacle.command.Program;
 import io.binnacle.command.ProgramStyle;
-import io.binnacle.toolkit.cli.HeapGrowth;
+import io.binnacle.toolkit.cli.Launch;
 import io.binnacle.toolkit.cli.Log;
-import java.time.Duration;
 import java.util.List;
 
 /** The etcdbrctl entry point. */
@@ -19,18 +16,7 @@ public final class Etcdbrctl {
 
     /** Runs the program and exits the JVM with its exit code. SIGINT and SIGTERM interrupt the command. */
     public static void main(String[] arguments) {
-        System.setProperty("slf4j.internal.verbosity", "ERROR"); // the stores' clients log, and nobody listens here
-        Console console = Console.ofProcess();
-        Log log = new Log(console.err(), Log.INFO);
-        Thread command = Thread.currentThread();
-        command.setUncaughtExceptionHandler((_, cause) -> {
-            log.error("etcdbrctl failed unexpectedly", cause);
-            Runtime.getRuntime().halt(2);
-        });
-        Runtime.getRuntime()
-                .addShutdownHook(Threads.platform("stop", log::error).unstarted(() -> stop(command, log)));
-        Threads.platform("heap", log::error).daemon().start(HeapGrowth::restrain);
-        Runtime.getRuntime().halt(run(NativeLine.of(arguments), console));
+        Launch.run("etcdbrctl", STOP_SECONDS_MAX, arguments, Etcdbrctl::run);
     }
 
     /** Runs a command line and returns the exit code. Interrupting the thread stops the command as a signal does. */
@@ -39,16 +25,5 @@ public final class Etcdbrctl {
                 .preparing(SharedSettings::complete)
                 .reportingFailures(new Log(console.err(), Log.INFO)::fatal)
                 .run(arguments, console);
-    }
-
-    /** Keeps the JVM alive until the command's thread halts it with the command's own exit code. */
-    private static void stop(Thread command, Log log) {
-        command.interrupt();
-        try {
-            command.join(Duration.ofSeconds(STOP_SECONDS_MAX));
-            log.fatal("the command did not stop within " + STOP_SECONDS_MAX + " seconds");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

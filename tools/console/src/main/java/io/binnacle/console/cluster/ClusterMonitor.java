@@ -1,6 +1,5 @@
 package io.binnacle.console.cluster;
 
-import io.binnacle.base.Threads;
 import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.HttpPage;
 import io.binnacle.client.diagnosis.ClusterStatus;
@@ -12,6 +11,8 @@ import io.binnacle.console.contract.Contract;
 import io.binnacle.console.source.FailoverClient;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.Source;
+import io.binnacle.etcdbrctl.schedule.Scheduler;
+import io.binnacle.etcdbrctl.schedule.SystemScheduler;
 import io.binnacle.toolkit.cli.Log;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,16 +41,12 @@ public final class ClusterMonitor implements AutoCloseable {
     /** A status, and the oldest that is kept if that is another one. */
     record Statuses(ClusterStatus latest, @Nullable ClusterStatus earlier) {}
 
-    private interface Poll {
-        void run() throws InterruptedException;
-    }
-
     private final Source source;
     private final Log log;
     private final ClusterEvents events = new ClusterEvents();
     private final Rates rates = new Rates();
     private final Deque<ClusterStatus> statuses = new ArrayDeque<>();
-    private final List<Thread> threads = new ArrayList<>();
+    private final List<Scheduler.Task> threads = new ArrayList<>();
 
     /** The members that have ever answered. Only the thread that surveys uses it. */
     private final Set<Long> reached = new HashSet<>();
@@ -74,11 +71,6 @@ public final class ClusterMonitor implements AutoCloseable {
         pollFor(STATUS_PERIOD);
     }
 
-    /** Polls for the next minute. */
-    private void noteInterest() throws Problem {
-        pollFor(INTEREST);
-    }
-
     private synchronized void pollFor(Duration time) throws Problem {
         FailoverClient connection = connection();
         if (System.nanoTime() - wantedUntilNanos > STATUS_PERIOD.toNanos()) statuses.clear(); // they are out of date
@@ -93,7 +85,7 @@ public final class ClusterMonitor implements AutoCloseable {
         start("metrics", () -> repeat(METRICS_PERIOD, () -> scrape(connection)));
     }
 
-    private void repeat(Duration period, Poll poll) throws InterruptedException {
+    private void repeat(Duration period, Scheduler.Work poll) throws InterruptedException {
         while (true) {
             synchronized (this) {
                 while (System.nanoTime() - wantedUntilNanos > 0) wait();
@@ -103,14 +95,8 @@ public final class ClusterMonitor implements AutoCloseable {
         }
     }
 
-    private void start(String name, Poll polls) {
-        threads.add(Threads.platform(name, this::failed).daemon().start(() -> {
-            try {
-                polls.run();
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-            }
-        }));
+    private void start(String name, Scheduler.Work polls) {
+        threads.add(new SystemScheduler().start(name, this::failed, polls));
     }
 
     private synchronized void failed(String message, Throwable bug) {
@@ -121,7 +107,7 @@ public final class ClusterMonitor implements AutoCloseable {
 
     /** The latest status, after waiting for the first. */
     synchronized Statuses statuses() throws Problem {
-        noteInterest();
+        pollFor(INTEREST);
         long deadline = System.nanoTime() + FIRST_STATUS_NANOS_MAX;
         try {
             while (statuses.isEmpty() && fault == null && System.nanoTime() < deadline) {
@@ -142,7 +128,7 @@ public final class ClusterMonitor implements AutoCloseable {
 
     /** The requests and their latency over time. */
     public Contract.Series series() throws Problem {
-        noteInterest();
+        pollFor(INTEREST);
         return rates.series();
     }
 
@@ -195,6 +181,6 @@ public final class ClusterMonitor implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        threads.forEach(Thread::interrupt);
+        threads.forEach(Scheduler.Task::interrupt);
     }
 }

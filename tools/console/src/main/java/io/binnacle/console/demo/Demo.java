@@ -1,9 +1,7 @@
 package io.binnacle.console.demo;
 
 import io.binnacle.archive.Archive;
-import io.binnacle.archive.format.Codec;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.Threads;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Console;
 import io.binnacle.command.Invocation;
@@ -11,6 +9,8 @@ import io.binnacle.console.source.FailoverClient;
 import io.binnacle.console.source.Source;
 import io.binnacle.embedded.EtcdCluster;
 import io.binnacle.etcdbrctl.Etcdbrctl;
+import io.binnacle.etcdbrctl.schedule.Scheduler;
+import io.binnacle.etcdbrctl.schedule.SystemScheduler;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.EncryptionConfig;
 import io.binnacle.kubernetes.KubernetesPrefixes;
@@ -24,7 +24,6 @@ import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +41,7 @@ public final class Demo implements Closeable {
     /** Without the user's variables, which may name another cluster or store. */
     private final Console console;
 
-    private final List<Thread> threads = new ArrayList<>();
+    private final List<Scheduler.Task> threads = new ArrayList<>();
 
     private Demo(Scratch scratch, EtcdCluster cluster, Log log) {
         this.scratch = scratch;
@@ -73,10 +72,9 @@ public final class Demo implements Closeable {
             demo.close();
             throw failure;
         }
-        demo.threads.add(Threads.platform("demo-backups", log::error)
-                .daemon()
-                .start(() -> demo.backUp("--delta-snapshot-period=5s")));
-        demo.threads.add(Threads.platform("demo-data", log::error).daemon().start(() -> demo.live(connection, story)));
+        Scheduler scheduler = new SystemScheduler();
+        demo.threads.add(scheduler.start("demo-backups", log::error, () -> demo.backUp("--delta-snapshot-period=5s")));
+        demo.threads.add(scheduler.start("demo-data", log::error, () -> demo.live(connection, story)));
         return demo;
     }
 
@@ -90,10 +88,7 @@ public final class Demo implements Closeable {
 
     /** The cluster and its backups, for the caller to close. */
     public Source source() throws IOException, CommandFailure {
-        Archive archive = new Archive(
-                new FolderStore(scratch.path().resolve("backups")),
-                new Archive.Settings(
-                        Codec.GZIP, () -> io.binnacle.archive.format.Keyring.NONE, "demo", InstantSource.system()));
+        Archive archive = new Archive(new FolderStore(scratch.path().resolve("backups")), Archive.Settings.plain());
         Decoder decoder = new Decoder(KubernetesPrefixes.USUAL, EncryptionConfig.EMPTY);
         return Source.of(
                 connect(FailoverClient.AGENT), Bytes.EMPTY, null, archive, decoder, Scratch.in(scratch.path()), log);
@@ -112,7 +107,7 @@ public final class Demo implements Closeable {
     }
 
     /** Writes the invented data until the thread is interrupted. */
-    private void live(FailoverClient connection, DemoCluster story) {
+    private void live(FailoverClient connection, DemoCluster story) throws InterruptedException {
         try (connection) {
             while (true) {
                 story.step();
@@ -121,17 +116,15 @@ public final class Demo implements Closeable {
         } catch (IOException failure) {
             if (!Thread.currentThread().isInterrupted())
                 log.warn("the demo's data has stopped: " + Log.describe(failure));
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
         }
     }
 
     @Override
     public void close() throws IOException {
-        threads.forEach(Thread::interrupt);
+        threads.forEach(Scheduler.Task::interrupt);
         try (scratch;
                 cluster) {
-            for (Thread thread : threads) thread.join(STOP);
+            for (Scheduler.Task thread : threads) thread.join(STOP.toNanos());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

@@ -7,6 +7,8 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.Threads;
 import io.binnacle.console.source.ProgressMeter.Progress;
+import io.binnacle.etcdbrctl.schedule.Scheduler;
+import io.binnacle.etcdbrctl.schedule.SystemScheduler;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.restore.DatabaseFacts;
@@ -56,7 +58,7 @@ public final class Source implements Closeable {
     private final IndexMirror mirror = new IndexMirror();
     private final Jobs<PackedIndex> indexes = new Jobs<>(INDEXES_MAX, _ -> {});
     private final Jobs<SnapshotHash> hashes = new Jobs<>(1, _ -> {});
-    private final List<Thread> threads = new CopyOnWriteArrayList<>();
+    private final List<Scheduler.Task> threads = new CopyOnWriteArrayList<>();
 
     private Source(
             Store store,
@@ -134,13 +136,11 @@ public final class Source implements Closeable {
             mirror.stall(new Problem(Problem.Kind.INTERNAL, message + ": see the console's output"));
             log.error(message, bug);
         };
-        threads.add(Threads.platform(job, report).daemon().start(() -> {
+        threads.add(new SystemScheduler().start(job, report, () -> {
             try {
                 routine.run();
             } catch (IOException failure) {
                 mirror.stall(Problem.of(failure));
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
             }
         }));
     }
@@ -469,14 +469,14 @@ public final class Source implements Closeable {
 
     @Override
     public void close() throws IOException {
-        threads.forEach(Thread::interrupt);
+        threads.forEach(Scheduler.Task::interrupt);
         try (Scratch _ = scratch;
                 Store _ = store;
                 Snapshots _ = snapshots;
                 Backups _ = backups;
                 Jobs<SnapshotHash> _ = hashes;
                 Jobs<PackedIndex> _ = indexes) {
-            for (Thread thread : threads) thread.join(Duration.ofNanos(5 * WAIT_NANOS));
+            for (Scheduler.Task thread : threads) thread.join(5 * WAIT_NANOS);
         } catch (InterruptedException _) {
             throw ScanThrottle.interrupted();
         }

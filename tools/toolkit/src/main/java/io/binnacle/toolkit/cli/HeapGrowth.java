@@ -9,14 +9,14 @@ import java.lang.ref.WeakReference;
  * run out of memory on a large catalog. Left alone, the serial collector would fill all of it with garbage before its
  * first full collection.
  */
-public final class HeapGrowth {
+final class HeapGrowth {
     private static final long USUAL_BYTES = 88L << 20;
     private static final long WAIT_MILLIS_MAX = 1000;
 
     private HeapGrowth() {}
 
     /** Looks at the heap after each collection, until the thread is interrupted. */
-    public static void restrain() {
+    static void restrain() {
         long limit = USUAL_BYTES;
         try {
             while (true) {
