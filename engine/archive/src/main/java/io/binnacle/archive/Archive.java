@@ -256,21 +256,16 @@ public final class Archive implements Closeable {
 
     /** Chooses the objects that restore a target, while none is known to be damaged. */
     public Plan plan(Target target, long timeline) throws IOException {
-        return plan(target, timeline, Set.of());
+        return plan(catalog(), target, timeline, Set.of());
     }
 
     /**
-     * Chooses the objects that restore a target.
+     * Chooses the objects that restore a target, from a catalog that the caller has just got from this archive.
      *
      * @param timeline 0 for the catalog's current one, or for a time the one that led to it then
      * @param avoid the paths of objects that proved damaged
      * @throws Unrestorable if the target cannot be had
      */
-    public Plan plan(Target target, long timeline, Set<String> avoid) throws IOException {
-        return plan(catalog(), target, timeline, avoid);
-    }
-
-    /** The same, from a catalog that the caller has just got from this archive. */
     public Plan plan(Catalog listed, Target target, long timeline, Set<String> avoid) throws IOException {
         Catalog catalog = timeline == 0 ? listed : listed.seenFrom(timeline);
         Predicate<Item> usable = item ->

@@ -24,12 +24,6 @@ public record RetentionRequest(
         OPERATOR
     }
 
-    /** A request that states everything. */
-    public static RetentionRequest of(Retention retention, Caller caller) {
-        return new RetentionRequest(
-                caller, retention.policy(), retention.deltas(), retention.window(), retention.oldTimelines());
-    }
-
     /** A request that states nothing. */
     public static RetentionRequest none(Caller caller) {
         return new RetentionRequest(caller, null, null, null, null);

@@ -45,20 +45,18 @@ class BranchSettingsTest extends ArchiveCase {
     @Test
     void aOneOffRunCanOnlyMakeTheArchiveKeepMore() throws IOException {
         history.begin(archive, 1);
-        assertThat(prune(RetentionRequest.of(THREE_DAYS, Caller.ONE_OFF)).notes())
-                .isEmpty();
+        assertThat(prune(Requests.of(THREE_DAYS, Caller.ONE_OFF)).notes()).isEmpty();
         chainsAfter(1);
         Pruner.Result bare = prune(RetentionRequest.none(Caller.ONE_OFF));
         assertThat(bare.retention()).isEqualTo(THREE_DAYS);
         assertThat(bare.notes()).isEmpty();
-        Pruner.Result less = prune(RetentionRequest.of(NEWEST, Caller.ONE_OFF));
+        Pruner.Result less = prune(Requests.of(NEWEST, Caller.ONE_OFF));
         assertThat(less.deleted()).isEmpty();
         assertThat(less.notes()).anyMatch(note -> note.contains("prune --set-retention"));
         Retention.Policy yearly = Retention.Policy.periodic(Map.of(Retention.Period.YEARLY, 3L));
         prune(new RetentionRequest(Caller.ONE_OFF, yearly, null, null, null));
         assertThat(archive.branchSettings().retention()).asString().contains("72h", "exponential", "yearly:3");
-        assertThat(prune(RetentionRequest.of(NEWEST, Caller.OPERATOR)).deleted())
-                .hasSize(2);
+        assertThat(prune(Requests.of(NEWEST, Caller.OPERATOR)).deleted()).hasSize(2);
     }
 
     @Test
@@ -66,7 +64,7 @@ class BranchSettingsTest extends ArchiveCase {
         Retention all =
                 new Retention(Retention.Policy.limit(Long.MAX_VALUE), Duration.ZERO, Duration.ZERO, Duration.ZERO);
         history.begin(archive, 1);
-        prune(RetentionRequest.of(all, Caller.SERVICE));
+        prune(Requests.of(all, Caller.SERVICE));
 
         assertThat(prune(RetentionRequest.none(Caller.ONE_OFF)).retention()).isEqualTo(all);
     }
@@ -74,13 +72,13 @@ class BranchSettingsTest extends ArchiveCase {
     @Test
     void aServiceSaysWhatItsFlagsChangeAndThenFollowsTheJournal() throws IOException {
         history.begin(archive, 1);
-        prune(RetentionRequest.of(THREE_DAYS, Caller.SERVICE));
+        prune(Requests.of(THREE_DAYS, Caller.SERVICE));
         chainsAfter(1);
         Pruner service = new Pruner(archive, new RetentionRequest(Caller.SERVICE, NEWEST.policy(), null, null, null));
         Pruner.Result first = service.prune();
         assertThat(first.notes()).singleElement().asString().contains("exponential", "newest:1");
         assertThat(first.retention().window()).isEqualTo(THREE_DAYS.window());
-        prune(RetentionRequest.of(THREE_DAYS, Caller.OPERATOR));
+        prune(Requests.of(THREE_DAYS, Caller.OPERATOR));
         assertThat(service.prune().retention()).isEqualTo(THREE_DAYS);
     }
 
@@ -93,14 +91,14 @@ class BranchSettingsTest extends ArchiveCase {
         archive = history.open(store);
         archive.adopt();
         verify();
-        assertThat(prune(RetentionRequest.of(NEWEST, Caller.ONE_OFF)).notes())
+        assertThat(prune(Requests.of(NEWEST, Caller.ONE_OFF)).notes())
                 .singleElement()
                 .asString()
                 .contains("never recorded");
         chainsAfter(3);
         assertThat(prune(RetentionRequest.none(Caller.SERVICE)).deleted()).hasSize(1);
         assertThat(names("v2/")).containsAll(inherited);
-        assertThat(prune(RetentionRequest.of(NEWEST, Caller.SERVICE)).deleted()).hasSameSizeAs(inherited);
+        assertThat(prune(Requests.of(NEWEST, Caller.SERVICE)).deleted()).hasSameSizeAs(inherited);
     }
 
     @Test

@@ -148,7 +148,7 @@ public final class History implements InstantSource {
 
     /** A pruner that goes by these rules, whatever the archive has recorded. */
     static Pruner pruner(Archive archive, Retention retention) {
-        return new Pruner(archive, RetentionRequest.of(retention, RetentionRequest.Caller.OPERATOR));
+        return new Pruner(archive, Requests.of(retention, RetentionRequest.Caller.OPERATOR));
     }
 
     static void trim(Archive archive) throws IOException {

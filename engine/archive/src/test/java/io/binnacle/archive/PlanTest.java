@@ -59,7 +59,7 @@ class PlanTest extends ArchiveCase {
         Item newer = history.base(archive, 3);
         history.delta(archive, 2, 5);
         assertThat(restore().base()).isEqualTo(newer);
-        Plan plan = archive.plan(new Target.Latest(), 0, Set.of(newer.path()));
+        Plan plan = archive.plan(archive.catalog(), new Target.Latest(), 0, Set.of(newer.path()));
         assertThat(plan.base()).isEqualTo(older);
         assertThat(plan.warnings()).singleElement().asString().contains(newer.path());
     }

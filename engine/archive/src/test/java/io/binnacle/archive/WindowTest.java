@@ -70,14 +70,14 @@ class WindowTest extends ArchiveCase {
 
     @Test
     void deltasDoNotPileUpBehindALimitOnBases() throws IOException {
-        run(80, RetentionRequest.of(ONE_BASE, Caller.SERVICE));
+        run(80, Requests.of(ONE_BASE, Caller.SERVICE));
         assertThat(hoursKept()).isBetween(24L, 38L);
         assertThat(names("v2/Full")).hasSizeLessThan(6);
     }
 
     @Test
     void aBaseWithOtherUsersStaysAsLongAsItsMoments() throws IOException {
-        RetentionRequest request = RetentionRequest.of(ONE_BASE, Caller.SERVICE);
+        RetentionRequest request = Requests.of(ONE_BASE, Caller.SERVICE);
         run(1, request);
         Observation users = new Observation(Map.of(), Set.of(), false, 0, 5, null, Bytes.EMPTY);
         Item base = Check.present(archive.putBase(1, history.file(1, revision, false), users));

@@ -220,8 +220,7 @@ public final class Ledger {
 
     /** The beginning of a timeline at a revision, with its parent if a restore explains it. */
     public Fact.Began descent(Fact.Began began, long revision) {
-        Tip tip = tip();
-        Fact.Restored from = tip == null ? null : tip.restoreOf(began.clusterId(), revision);
+        Fact.Restored from = timeline == 0 ? null : Tip.restoreOf(restores, began.clusterId(), revision);
         if (from == null) return began;
         return new Fact.Began(
                 began.timeline(), began.clusterId(), from.timeline(), from.revision(), began.reason(), began.time());
@@ -277,11 +276,8 @@ public final class Ledger {
         Item last = delta != null ? delta : base;
         long revision = last == null ? 0 : last.last();
         long authRevision = 0;
-        Instant time = last == null ? Instant.EPOCH : last.time();
         for (Fact.Seen one : seen) {
-            if (one.timeline() != timeline) continue;
-            time = one.time();
-            if (one.users() instanceof Users.Stored(long stored)) authRevision = stored;
+            if (one.timeline() == timeline && one.users() instanceof Users.Stored(long stored)) authRevision = stored;
         }
         Fact.Digest digest = digests.values().stream()
                 .max(Comparator.comparingLong(Fact.Digest::revision))
@@ -295,7 +291,6 @@ public final class Ledger {
                 authRevision,
                 digest.revision(),
                 digest.blinded(),
-                List.copyOf(restores),
-                time);
+                List.copyOf(restores));
     }
 }

@@ -1,7 +1,6 @@
 package io.binnacle.archive.journal;
 
 import io.binnacle.base.Bytes;
-import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param digestRevision the highest revision with a digest; 0 if there is none
  * @param digest blinded if the archive is encrypted
  * @param restores those since the timeline began, oldest first; some may have been drills
- * @param time of the last record or object, by its writer's clock
  */
 public record Tip(
         long timeline,
@@ -28,19 +26,13 @@ public record Tip(
         long authRevision,
         long digestRevision,
         Bytes digest,
-        List<Fact.Restored> restores,
-        Instant time) {
+        List<Fact.Restored> restores) {
     /** The last stored revision. */
     public long end() {
         return Math.max(revision, base == null ? 0 : base.last());
     }
 
-    /** The last restore that can have led to a cluster which is at this revision. */
-    public Fact.@Nullable Restored restoreOf(long cluster, long atRevision) {
-        return restoreOf(restores, cluster, atRevision);
-    }
-
-    /** The same among any restores, which are given oldest first. */
+    /** The last of the restores, given oldest first, that can have led to a cluster which is at this revision. */
     public static Fact.@Nullable Restored restoreOf(List<Fact.Restored> restores, long cluster, long atRevision) {
         return restores.reversed().stream()
                 .filter(restore -> restore.clusterId() == cluster && restore.newRevision() <= atRevision)

@@ -244,7 +244,8 @@ public final class Backups implements History {
         }
         Scratch directory = Scratch.in(scratch);
         try {
-            Replayed past = ArchiveHistory.replay(archive, plan, directory.path(), told::set, log::warn);
+            Replayed past = ArchiveHistory.replay(
+                    archive, plan, directory.path(), now -> told.set(now.doneBytes(), now.totalBytes()), log::warn);
             return new FileStore(past.database(), past::leaseTtl, directory);
         } catch (IOException | RuntimeException failure) {
             directory.close();

@@ -122,7 +122,7 @@ final class AccidentSearch {
             throws IOException {
         log.info("comparing the cluster with the newest backup, which may not have seen the deletion");
         try (Scratch directory = Scratch.in(scratch);
-                Replayed newest = ArchiveHistory.replay(archive, end, directory.path(), (_, _) -> {}, log::warn);
+                Replayed newest = ArchiveHistory.replay(archive, end, directory.path(), _ -> {}, log::warn);
                 OrderedPairs backedUp = newest.pairs(keys, directory.path())) {
             return unseen.compare(new LivePairs(live, keys), backedUp, end.revision());
         }

@@ -47,7 +47,7 @@ final class BackupPrefixes {
             if (sawUsual || !(sawObject || flags.given("namespace"))) return this;
             log.info("reading a full snapshot to learn Kubernetes' prefixes; --kubernetes-prefix spares that");
             var plan = archive.plan(new Target.Latest(), timeline.id());
-            try (Replayed past = ArchiveHistory.replay(archive, plan, directory.path(), (_, _) -> {}, log::warn)) {
+            try (Replayed past = ArchiveHistory.replay(archive, plan, directory.path(), _ -> {}, log::warn)) {
                 learn(past);
             }
         } catch (IOException unreadable) {

@@ -2,6 +2,7 @@ package io.binnacle.etcdbrctl.backup;
 
 import io.binnacle.archive.Approvals;
 import io.binnacle.archive.Archive;
+import io.binnacle.archive.Requests;
 import io.binnacle.archive.RetentionRequest;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Retention;
@@ -135,7 +136,7 @@ final class Operators {
         // Flags can only lengthen what is recorded, but the first run records its own.
         boolean recorded = world.archive().branchSettings().retention() != null;
         RetentionRequest retention = recorded && random.nextBoolean()
-                ? RetentionRequest.of(little, RetentionRequest.Caller.ONE_OFF)
+                ? Requests.of(little, RetentionRequest.Caller.ONE_OFF)
                 : World.NO_FLAGS;
         once(world.run(site, random.nextInt(5) == 0 ? Keyring.NONE : keys, retention), random.nextInt(3) == 0);
     }
@@ -168,7 +169,7 @@ final class Operators {
         Duration window = any(WINDOWS);
         if (window.compareTo(promises.window) < 0) promises.window = window;
         Retention retention = new Retention(Retention.Policy.limit(2), window, window, Duration.ofDays(7));
-        World.Run service = world.run(site, keys, RetentionRequest.of(retention, RetentionRequest.Caller.SERVICE))
+        World.Run service = world.run(site, keys, Requests.of(retention, RetentionRequest.Caller.SERVICE))
                 .serve();
         world.scheduler.pass(World.SETTLING);
         if (service.readiness.isGreen() && world.services.size() == 1) promises.window = window;

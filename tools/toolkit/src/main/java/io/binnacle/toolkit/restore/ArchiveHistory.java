@@ -14,13 +14,6 @@ import java.util.function.Consumer;
 
 /** Read-only access to the history in an archive: its change log, and its state at a revision. */
 public final class ArchiveHistory {
-    /** Learns how many bytes of the current step are done. It may end the replay with an unchecked exception. */
-    @FunctionalInterface
-    public interface Listener {
-        /** Called on the replaying thread. */
-        void progress(long doneBytes, long totalBytes);
-    }
-
     private record InDatabase(Database database) implements BaseHistory {
         @Override
         public long compactRevision() throws IOException {
@@ -40,11 +33,14 @@ public final class ArchiveHistory {
 
     private ArchiveHistory() {}
 
-    /** Replays a plan into a directory of its own. Other objects may stand in for damaged ones. */
+    /**
+     * Replays a plan into a directory of its own. Other objects may stand in for damaged ones. The listener may end
+     * the replay with an unchecked exception.
+     */
     public static Replayed replay(
-            Archive archive, Plan plan, Path directory, Listener listener, Consumer<String> warnings)
+            Archive archive, Plan plan, Path directory, Consumer<RestoreProgress> listener, Consumer<String> warnings)
             throws IOException {
-        RestoreProgress progress = new RestoreProgress(now -> listener.progress(now.doneBytes(), now.totalBytes()));
+        RestoreProgress progress = new RestoreProgress(listener);
         RestorePoint moment = new RestorePoint(new Target.Revision(plan.revision()), plan.timeline(), Bytes.EMPTY);
         return new PlanReplayer(archive, directory, PlanReplayer.Mode.LOOK, progress, warnings).reach(moment, plan);
     }

@@ -104,7 +104,8 @@ public final class PlanReplayer {
     /** Never settles for an earlier revision: losing changes is the operator's decision. */
     private Plan around(Plan plan, Set<String> damaged, DamagedObject damage) throws IOException {
         try {
-            Plan other = archive.plan(new Target.Revision(plan.revision()), plan.timeline(), damaged);
+            Plan other =
+                    archive.plan(archive.catalog(), new Target.Revision(plan.revision()), plan.timeline(), damaged);
             boolean sameBase = other.base().equals(plan.base());
             warnings.accept(damage.getMessage() + "; going on without it"
                     + (sameBase
