@@ -4,11 +4,10 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.text.HumanBytes;
 import io.binnacle.cloud.bucket.Bucket;
 import io.binnacle.cloud.bucket.CloudSettings;
-import io.binnacle.objects.Pause;
+import io.binnacle.io.OrderedTasks;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -31,7 +30,10 @@ final class PartWriter implements AutoCloseable {
     private final boolean overlap;
     private final Consumer<String> warnings;
     private final ExecutorService sender = Executors.newVirtualThreadPerTaskExecutor();
+
+    /** Once a part has failed, every wait for it throws. */
     private Future<?> sending = CompletableFuture.completedFuture(true);
+
     private Bucket.@Nullable Upload upload;
     private byte[] buffer = new byte[0];
     private byte[] spare = new byte[0];
@@ -66,7 +68,7 @@ final class PartWriter implements AutoCloseable {
             throw new IOException("the object exceeds " + HumanBytes.format((long) PARTS_MAX * partBytes)
                     + "; the chunk size can be raised to " + BUFFERS_MIB_MAX + " MiB");
         }
-        awaitSender();
+        OrderedTasks.await(sending);
         if (upload == null) upload = bucket.begin(key);
         Bucket.Upload target = upload;
         byte[] full = buffer;
@@ -78,28 +80,15 @@ final class PartWriter implements AutoCloseable {
             buffer = spare;
             spare = full;
         } else {
-            awaitSender();
+            OrderedTasks.await(sending);
         }
         partsSent++;
         filled = 0;
     }
 
-    /** Once a part has failed, this throws every time. */
-    private void awaitSender() throws IOException {
-        try {
-            sending.get();
-        } catch (InterruptedException e) {
-            throw Pause.interrupted();
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof IOException failure) throw failure;
-            if (e.getCause() instanceof Error error) throw error;
-            throw new IllegalStateException("sending a part failed", e.getCause());
-        }
-    }
-
     /** Creates the object. False if the key is taken. */
     boolean complete() throws IOException {
-        awaitSender();
+        OrderedTasks.await(sending);
         Bytes last = Bytes.of(buffer, 0, filled);
         created = upload == null ? bucket.put(key, last) : upload.complete(last);
         return created;

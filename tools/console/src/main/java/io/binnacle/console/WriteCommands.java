@@ -205,7 +205,7 @@ final class WriteCommands {
             call.out()
                     .line(
                             omission == null
-                                    ? one.kind().word() + "\t" + key
+                                    ? ReportText.of(one.kind()) + "\t" + key
                                     : "omitted\t" + key + "\t" + omission.text());
             if (omission == null && call.flags().bool("show-diff"))
                 print(call, new DiffRoute(source).between(one.from(), one.to(), new Query(Map.of("key", key))));

@@ -61,7 +61,7 @@ public sealed interface BackupEvent {
     /** Something that is no failure, but that the operator should know. */
     record Warning(String text) implements BackupEvent {}
 
-    /** How far long work has come. */
+    /** How far work has come. */
     record Progress(String text) implements BackupEvent {}
 
     /** A trial restore passed. */
@@ -69,9 +69,6 @@ public sealed interface BackupEvent {
 
     /** Old objects were deleted. */
     record Pruned(int fulls, int deltas) implements BackupEvent {}
-
-    /** The secondary store has caught up. */
-    record Synced(int objects, long bytes) implements BackupEvent {}
 
     /** An attempt failed after this much time. */
     record Failed(Duty duty, String reason, long nanos) implements BackupEvent {}
@@ -97,9 +94,6 @@ public sealed interface BackupEvent {
             case Progress progress -> progress.text;
             case Verified verified -> "verified that revision " + verified.revision + " can be restored";
             case Pruned pruned -> "deleted old backups: " + pruned.fulls + " full, " + pruned.deltas + " delta";
-            case Synced synced ->
-                "objects copied to the secondary store: " + synced.objects + " (" + HumanBytes.format(synced.bytes)
-                        + ")";
             case Failed failed -> "failed to " + failed.duty.task + ": " + failed.reason;
             case Crashed crashed -> crashed.reason + ": " + crashed.cause;
         };

@@ -4,6 +4,7 @@ import io.binnacle.archive.Archive;
 import io.binnacle.archive.Copier;
 import io.binnacle.archive.Pruner;
 import io.binnacle.archive.format.ObjectName;
+import io.binnacle.base.text.HumanBytes;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,7 +79,8 @@ record Upkeep(Context context, @Nullable Archive secondary) {
             throw new IOException("damaged objects: " + result.damaged().size() + "; the first: "
                     + result.damaged().getFirst());
         }
-        context.report(new BackupEvent.Synced(result.copied(), result.bytes()));
+        context.progress("objects copied to the secondary store: " + result.copied() + " ("
+                + HumanBytes.format(result.bytes()) + ")");
         if (prunes()) judge(pruner(second, pruners).prune());
         return context.now().plus(context.settings().syncPeriod());
     }

@@ -3,7 +3,7 @@ package io.binnacle.etcdbrctl.inspect;
 import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
-import io.binnacle.base.json.JsonObject;
+import io.binnacle.base.json.JsonWriter;
 import io.binnacle.base.text.GoQuote;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -27,16 +27,10 @@ final class ItemText {
         return item.timeline() == 0 ? "stray" : "stored";
     }
 
-    static JsonObject json(Catalog catalog, Item item) {
-        JsonObject json = new JsonObject();
-        fields(catalog, item).forEach((name, value) -> {
-            switch (value) {
-                case Long number -> json.put(name, number.longValue());
-                case Boolean flag -> json.put(name, flag.booleanValue());
-                default -> json.put(name, value.toString());
-            }
-        });
-        return json;
+    /** Writes the {@link #fields} as one object. */
+    static JsonWriter write(JsonWriter json, Catalog catalog, Item item) {
+        fields(catalog, item).forEach(json.open('{')::field);
+        return json.close('}');
     }
 
     /** What is known of an object, by JSON name. */

@@ -139,7 +139,7 @@ public final class ListCommand {
                 .field("members", catalog.settings().get(Setting.MEMBERS));
         json.name("objects").open('[');
         for (Item item : items) {
-            out.print(json.value(ItemText.json(catalog, item)).toString());
+            out.print(ItemText.write(json, catalog, item).toString());
             buffer.setLength(0);
         }
         out.line(json.close(']').close('}').toString());

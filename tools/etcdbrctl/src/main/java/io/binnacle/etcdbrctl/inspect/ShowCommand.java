@@ -8,6 +8,7 @@ import io.binnacle.archive.format.Change;
 import io.binnacle.archive.format.DeltaReader;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.base.json.JsonObject;
+import io.binnacle.base.json.JsonWriter;
 import io.binnacle.base.text.GoQuote;
 import io.binnacle.base.text.HumanBytes;
 import io.binnacle.command.Command;
@@ -56,7 +57,8 @@ public final class ShowCommand {
                 }
             }
         } else if (json) {
-            call.out().line(ItemText.json(catalog, item).toString());
+            JsonWriter object = ItemText.write(new JsonWriter(new StringBuilder()), catalog, item);
+            call.out().line(object.toString());
         } else {
             ItemText.fields(catalog, item).forEach((name, value) -> {
                 String words = name.replaceAll("[A-Z]", " $0").toLowerCase(Locale.ROOT);

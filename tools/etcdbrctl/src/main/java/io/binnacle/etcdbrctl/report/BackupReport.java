@@ -83,7 +83,6 @@ public final class BackupReport implements BackupListener {
             case BackupEvent.Following _,
                     BackupEvent.Verified _,
                     BackupEvent.BaseNeeded _,
-                    BackupEvent.Synced _,
                     BackupEvent.Progress _,
                     BackupEvent.Crashed _,
                     BackupEvent.Warning _ -> {}

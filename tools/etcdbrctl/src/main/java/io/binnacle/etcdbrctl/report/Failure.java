@@ -1,7 +1,5 @@
 package io.binnacle.etcdbrctl.report;
 
-import java.util.Locale;
-
 /** The classes of errors, as they appear in metrics and in calls of the webhook. */
 public enum Failure {
     /** The cluster did not respond, or refused a call. */
@@ -23,9 +21,5 @@ public enum Failure {
     /** A member's data directory could not be prepared. */
     INITIALIZATION,
     /** A Lease could not be renewed. */
-    KUBERNETES;
-
-    String label() {
-        return name().toLowerCase(Locale.ROOT);
-    }
+    KUBERNETES
 }

@@ -1,5 +1,6 @@
 package io.binnacle.etcdbrctl.report;
 
+import io.binnacle.base.text.ReportText;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -73,7 +74,7 @@ public enum Metric {
             case "succeeded" -> Stream.of("false", "true");
             case "kind" -> Stream.of("Chunk", "Full", "Incr");
             case "restore" -> Stream.of("single_member", "single_node");
-            case "class" -> Stream.of(Failure.values()).map(Failure::label);
+            case "class" -> Stream.of(Failure.values()).map(ReportText::of);
             default -> Stream.of("");
         };
     }

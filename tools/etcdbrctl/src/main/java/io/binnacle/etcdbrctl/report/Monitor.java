@@ -1,5 +1,6 @@
 package io.binnacle.etcdbrctl.report;
 
+import io.binnacle.base.text.ReportText;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
 import io.binnacle.command.Invocation;
@@ -84,8 +85,8 @@ public final class Monitor implements AutoCloseable {
 
     /** Like {@link #failed} without the log, for a failure that ends the command and is logged then. */
     public void count(Failure kind, String message) {
-        metrics.add(Metric.ERRORS_TOTAL, 1, kind.label());
-        metrics.add(Metric.SNAPSHOTTER_FAILURE, 1, kind.label());
+        metrics.add(Metric.ERRORS_TOTAL, 1, ReportText.of(kind));
+        metrics.add(Metric.SNAPSHOTTER_FAILURE, 1, ReportText.of(kind));
         if (webhook != null) webhook.post(kind, message);
     }
 

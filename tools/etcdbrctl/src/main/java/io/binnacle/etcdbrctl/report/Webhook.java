@@ -4,6 +4,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.TextFile;
 import io.binnacle.base.Threads;
 import io.binnacle.base.json.JsonObject;
+import io.binnacle.base.text.ReportText;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.web.Response;
 import io.binnacle.toolkit.web.WebClient;
@@ -60,7 +61,7 @@ final class Webhook implements AutoCloseable {
         posted.put(kind, now);
         JsonObject body = new JsonObject()
                 .put("text", "etcdbrctl (" + source + "): " + message)
-                .put("class", kind.label())
+                .put("class", ReportText.of(kind))
                 .put("source", source)
                 .put("time", now.toString());
         sender.execute(() -> deliver(Bytes.utf8(body.toString())));

@@ -3,6 +3,7 @@ package io.binnacle.etcdbrctl.restore;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.base.text.HumanBytes;
+import io.binnacle.base.text.ReportText;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Invocation;
 import io.binnacle.command.Output;
@@ -44,7 +45,7 @@ final class CommandResult {
     }
 
     CommandResult counts(ToLongFunction<Difference.Kind> count) {
-        for (Difference.Kind kind : Difference.Kind.values()) put(kind.word(), count.applyAsLong(kind));
+        for (Difference.Kind kind : Difference.Kind.values()) put(ReportText.of(kind), count.applyAsLong(kind));
         return this;
     }
 

@@ -6,6 +6,7 @@ import io.binnacle.base.json.JsonObject;
 import io.binnacle.base.text.GoQuote;
 import io.binnacle.base.text.HumanBytes;
 import io.binnacle.base.text.RawText;
+import io.binnacle.base.text.ReportText;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Console;
 import io.binnacle.command.Flag;
@@ -58,7 +59,7 @@ record DiffRows(Layout layout, boolean values, @Nullable Decoder decoder) {
     }
 
     String line(Difference difference) {
-        String change = difference.kind().word();
+        String change = ReportText.of(difference.kind());
         String diff = decoder == null
                 ? ""
                 : Diff.of(decoder.decode(difference.from(), values), decoder.decode(difference.to(), values), View.YAML)

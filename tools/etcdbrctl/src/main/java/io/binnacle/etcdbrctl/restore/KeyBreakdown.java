@@ -2,6 +2,7 @@ package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.base.text.RawText;
+import io.binnacle.base.text.ReportText;
 import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.kubernetes.KubernetesPrefixes;
 import io.binnacle.restore.OrderedPairs;
@@ -72,7 +73,7 @@ final class KeyBreakdown {
                 .reduce(0, Math::max);
         String layout = "%-" + Math.min(width, NAME_COLUMNS_MAX) + "s" + "  %8s".repeat(1 + columns.size());
         Stream<String> header =
-                Stream.concat(Stream.of(heading, "keys"), columns.stream().map(Difference.Kind::word));
+                Stream.concat(Stream.of(heading, "keys"), columns.stream().map(ReportText::of));
         List<String> lines = new ArrayList<>();
         if (!groups.isEmpty()) lines.add(layout.formatted(header.toArray()).toUpperCase(Locale.ROOT));
         List<JsonObject> rows = new ArrayList<>();
@@ -80,7 +81,7 @@ final class KeyBreakdown {
             JsonObject row = new JsonObject().put(heading, RawText.shown(name)).put("keys", counts.remaining());
             List<String> cells = new ArrayList<>(List.of(Log.printable(name), Long.toString(counts.remaining())));
             for (Difference.Kind kind : columns) {
-                row.put(kind.word(), counts.of(kind));
+                row.put(ReportText.of(kind), counts.of(kind));
                 cells.add(Long.toString(counts.of(kind)));
             }
             rows.add(row);

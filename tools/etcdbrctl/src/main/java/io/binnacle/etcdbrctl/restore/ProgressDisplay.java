@@ -1,5 +1,6 @@
 package io.binnacle.etcdbrctl.restore;
 
+import io.binnacle.base.text.ReportText;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Console;
 import io.binnacle.command.Flag;
@@ -60,7 +61,7 @@ final class ProgressDisplay implements Consumer<RestoreProgress> {
         if (began || done < shownBytes) {
             if (bar != null) bar.end();
             long total = progress.totalBytes();
-            bar = total == 0 ? null : new ProgressBar(console, mode, phase.word(), total);
+            bar = total == 0 ? null : new ProgressBar(console, mode, ReportText.of(phase), total);
         } else if (bar != null) {
             bar.add(done - shownBytes);
         }

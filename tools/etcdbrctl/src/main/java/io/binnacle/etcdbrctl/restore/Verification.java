@@ -16,7 +16,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,21 +26,16 @@ public final class Verification {
      *
      * @param revision the revision it aimed at
      * @param hashRevision where its HashKV was compared with the live cluster's; 0 if no hash was recorded
-     * @param faults what is wrong; these never name a key
+     * @param failure what is wrong, without naming a key; empty if nothing is
      */
-    public record Result(long revision, long hashRevision, List<String> faults) {
+    public record Result(long revision, long hashRevision, String failure) {
         public boolean sound() {
-            return faults.isEmpty();
+            return failure.isEmpty();
         }
 
         /** Whether a hash of the live cluster was there to compare with. */
         public boolean hashCompared() {
             return hashRevision > 0;
-        }
-
-        /** The faults in one line; empty if there are none. */
-        public String failure() {
-            return String.join("; ", faults);
         }
     }
 
@@ -94,12 +88,12 @@ public final class Verification {
         LiveHash live = newestComparable(plan, database.facts());
         if (live == null) {
             database.checkRecords();
-            return new Result(plan.revision(), 0, List.of());
+            return new Result(plan.revision(), 0, "");
         }
         long hash = Integer.toUnsignedLong(database.hash(live.revision(), live.compactRevision(), scratch));
         String fault = "HashKV at revision " + live.revision() + " is " + hash + " when restored from "
                 + plan.base().path() + ", but the cluster reported " + live.hash();
-        return new Result(plan.revision(), live.revision(), hash == live.hash() ? List.of() : List.of(fault));
+        return new Result(plan.revision(), live.revision(), hash == live.hash() ? "" : fault);
     }
 
     /** A base that is compacted further than the cluster was lacks records that the cluster hashed. */
@@ -112,6 +106,6 @@ public final class Verification {
     }
 
     private static Result failed(Plan plan, String fault) {
-        return new Result(plan.revision(), 0, List.of(fault));
+        return new Result(plan.revision(), 0, fault);
     }
 }

@@ -139,7 +139,7 @@ public final class VerifyCommand {
     private void replay(Plan plan, Path scratch) throws IOException {
         Verification.Result verdict =
                 new Verification(archive, scratch, log::info).replay(plan, PlanReplayer.Mode.PINNED, log::warn);
-        faults.addAll(verdict.faults());
+        if (!verdict.sound()) faults.add(verdict.failure());
         summary.put("hashCompared", verdict.hashCompared());
         if (verdict.hashCompared()) summary.put("hashRevision", verdict.hashRevision());
         record(plan, verdict.failure());

@@ -70,10 +70,7 @@ final class SnapshotPaths {
                     .map(delta -> listed(delta.name(), location))
                     .toList();
         }
-        JsonObject latest = new JsonObject().put("fullSnapshot", full);
-        return deltas.isEmpty()
-                ? latest.put("deltaSnapshots", (JsonObject) null)
-                : latest.list("deltaSnapshots", deltas);
+        return new JsonObject().put("fullSnapshot", full).list("deltaSnapshots", deltas.isEmpty() ? null : deltas);
     }
 
     private Response serve(Request request, Query query) throws IOException, InterruptedException {

@@ -142,7 +142,7 @@ final class ScratchCommandsTest {
         Archive archive = new Archive(site.store(), new Archive.Settings(Codec.GZIP, () -> Keyring.NONE, "", clock));
         Verification.Result result =
                 new Verification(archive, site.root, _ -> {}).replay(plan, PlanReplayer.Mode.PINNED, Assertions::fail);
-        assertThat(result.faults()).isEmpty();
+        assertThat(result.failure()).isEmpty();
         return storedFiles() - before;
     }
 

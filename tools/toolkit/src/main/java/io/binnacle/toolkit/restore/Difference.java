@@ -7,7 +7,6 @@ import io.binnacle.restore.OrderedPairs;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -44,10 +43,6 @@ public record Difference(@Nullable KeyValue from, @Nullable KeyValue to) {
         UNCHANGED;
 
         public static final List<Kind> CHANGES = List.of(ADDED, CHANGED, REMOVED);
-
-        public String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
     }
 
     /** Receives differences. */

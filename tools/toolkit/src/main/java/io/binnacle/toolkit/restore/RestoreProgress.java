@@ -2,7 +2,7 @@ package io.binnacle.toolkit.restore;
 
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.base.text.LongWork;
-import java.util.Locale;
+import io.binnacle.base.text.ReportText;
 import java.util.function.Consumer;
 
 /** How far a restore has come. The restoring thread writes it, and any thread may read it. */
@@ -22,10 +22,6 @@ public final class RestoreProgress {
 
         Phase(String doing) {
             this.doing = doing;
-        }
-
-        public String word() {
-            return name().toLowerCase(Locale.ROOT);
         }
     }
 
@@ -101,7 +97,7 @@ public final class RestoreProgress {
     public synchronized String json() {
         long rate = (long) (doneBytes * 1e9 / Math.max(1, System.nanoTime() - beganNanos));
         JsonObject json = new JsonObject()
-                .put("phase", phase.word())
+                .put("phase", ReportText.of(phase))
                 .put("doneBytes", doneBytes)
                 .put("totalBytes", totalBytes)
                 .put("revision", revision)
