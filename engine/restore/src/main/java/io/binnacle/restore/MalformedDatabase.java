@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** Thrown when a file's contents are at fault, as opposed to the disk or a lock. */
 public final class MalformedDatabase extends IOException {
-    private static final long serialVersionUID = 1;
-
     MalformedDatabase(String message) {
         super(message);
     }

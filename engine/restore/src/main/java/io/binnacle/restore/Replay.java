@@ -29,8 +29,6 @@ public final class Replay implements Closeable {
 
     /** Thrown for a change that does not continue the database's history. */
     public static final class Mismatch extends IOException {
-        private static final long serialVersionUID = 1;
-
         private Mismatch(String message) {
             super(message);
         }

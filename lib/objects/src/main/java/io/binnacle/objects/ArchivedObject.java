@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** An object lies in an archive tier. It may be sound, but cannot be read until a person has it fetched. */
 public final class ArchivedObject extends IOException {
-    private static final long serialVersionUID = 1;
-
     public ArchivedObject(String message) {
         super(message);
     }

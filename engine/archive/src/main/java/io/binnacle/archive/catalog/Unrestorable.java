@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** The archive does not hold the target. The message says why, and what it holds instead. */
 public final class Unrestorable extends IOException {
-    private static final long serialVersionUID = 1;
-
     private final boolean empty;
 
     public Unrestorable(String message, boolean empty) {

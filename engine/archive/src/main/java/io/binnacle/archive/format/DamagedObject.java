@@ -6,8 +6,6 @@ import org.jspecify.annotations.Nullable;
 
 /** An object is missing or does not hold what it should. Reading it again will not help; another object may. */
 public final class DamagedObject extends IOException {
-    private static final long serialVersionUID = 1;
-
     private final String object;
 
     public DamagedObject(String object, String flaw, @Nullable Throwable cause) {

@@ -26,8 +26,6 @@ public final class Times {
 
     /** A text is no time, or could be several. The message says what to write instead. */
     public static class Unclear extends Exception {
-        private static final long serialVersionUID = 1;
-
         Unclear(String text, String flaw) {
             super(GoQuote.quote(text) + " " + flaw);
         }
@@ -35,8 +33,6 @@ public final class Times {
 
     /** A text does not even look like a time. */
     public static final class Unknown extends Unclear {
-        private static final long serialVersionUID = 1;
-
         Unknown(String text) {
             super(text, "is not " + EXAMPLES);
         }

@@ -6,8 +6,6 @@ import org.apache.commons.io.function.IOSupplier;
 
 /** The answer needs work that goes on in the background. Asking again waits for more of it. */
 public final class Preparing extends IOException {
-    private static final long serialVersionUID = 1;
-
     private final transient Progress progress;
 
     Preparing(ProgressMeter progress) {

@@ -5,8 +5,6 @@ import java.io.IOException;
 
 /** Why a request cannot be answered, in words that say what to do. They never quote a value. */
 public final class Problem extends IOException {
-    private static final long serialVersionUID = 1;
-
     /** The kinds, as the pages know them. */
     public enum Kind {
         INVALID,

@@ -20,8 +20,6 @@ final class Capture implements Closeable {
 
     /** The watch skipped revisions without reporting a compaction. */
     static final class Jump extends IOException {
-        private static final long serialVersionUID = 1;
-
         private Jump(long from, long to) {
             super("the cluster's revisions jump from " + from + " to " + to);
         }

@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 record HashCrossCheck(@Nullable LiveHash hash, List<String> differing, boolean confirmed) {
     /** No other member has the same data as this one, and two others or the backup have other data. */
     static final class Outvoted extends IOException {
-        private static final long serialVersionUID = 1;
-
         Outvoted(String message) {
             super(message);
         }

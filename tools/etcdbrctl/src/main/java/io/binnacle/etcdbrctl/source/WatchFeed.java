@@ -12,8 +12,6 @@ public interface WatchFeed extends AutoCloseable {
 
     /** The member no longer has the revisions that the watch needs. */
     final class Compacted extends IOException {
-        private static final long serialVersionUID = 1;
-
         private final long revision;
 
         public Compacted(long revision) {

@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
 public record LiveCluster(ClusterConnection cluster, Client client) implements AutoCloseable {
     /** A call failed. */
     public static final class Failed extends IOException {
-        private static final long serialVersionUID = 1;
-
         private final String description;
 
         private Failed(ClusterConnection cluster, RpcFailure cause) {

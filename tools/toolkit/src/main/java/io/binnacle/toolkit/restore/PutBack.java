@@ -37,8 +37,6 @@ import org.jspecify.annotations.Nullable;
 public final class PutBack implements Closeable {
     /** The namespace was already being deleted at the chosen moment. */
     public static final class Incomplete extends IOException {
-        private static final long serialVersionUID = 1;
-
         Incomplete(String name) {
             super(name + " was already being deleted at that moment, so it is incomplete and Kubernetes would delete"
                     + " it again");
@@ -61,8 +59,6 @@ public final class PutBack implements Closeable {
 
     /** The write ended early, after it had changed the cluster. */
     public static final class Stopped extends IOException {
-        private static final long serialVersionUID = 1;
-
         private Stopped(long written, long planned, long revisionBefore, IOException cause) {
             super(
                     "wrote only some keys, %d of %d; the revision before was %d: %s"
