@@ -1,7 +1,6 @@
 package io.binnacle.console.api;
 
 import com.google.protobuf.ByteString;
-import io.binnacle.api.etcdserverpb.Compare;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
@@ -110,19 +109,17 @@ public record KeyRoutes(Source source, Log log) {
         if (isKubernetes(key)) {
             throw new Problem(Problem.Kind.FORBIDDEN, "this key is the API server's: change the object with kubectl");
         }
+        long seen = query.number("modRevision", 0, Long.MAX_VALUE);
         TxnRequest guarded = TxnRequest.newBuilder()
-                .addCompare(Compare.newBuilder()
-                        .setKey(LiveCluster.wire(key))
-                        .setTarget(Compare.CompareTarget.MOD)
-                        .setModRevision(query.number("modRevision", 0, Long.MAX_VALUE)))
+                .addCompare(LiveCluster.guard(key, seen))
                 .addSuccess(write)
                 .build();
         TxnResponse result = Check.present(source.connection()).call(Rpc.txn(), guarded);
         if (!result.getSucceeded()) {
-            boolean creates = query.number("modRevision", 0, Long.MAX_VALUE) == 0;
+
             throw new Problem(
                     Problem.Kind.CONFLICT,
-                    creates ? "a key of that name exists already" : "somebody has changed the key meanwhile");
+                    seen == 0 ? "a key of that name exists already" : "somebody has changed the key meanwhile");
         }
         long revision = result.getHeader().getRevision();
         log.info(done + " " + Keys.text(key) + " at revision " + revision);

@@ -93,12 +93,7 @@ final class ClusterStore implements Store {
     }
 
     static RangeRequest.Builder request(KeyRange range, long revision) {
-        Bytes to = range.to();
-        return RangeRequest.newBuilder()
-                .setKey(range.from().isEmpty() ? KeyRanges.ZERO : LiveCluster.wire(range.from()))
-                .setRangeEnd(to == null ? KeyRanges.ZERO : LiveCluster.wire(to))
-                .setRevision(revision)
-                .setSerializable(true);
+        return LiveCluster.request(range, revision).setSerializable(true);
     }
 
     private RangeRequest probe(long revision) {

@@ -1,7 +1,6 @@
 package io.binnacle.toolkit.restore;
 
 import com.google.protobuf.ByteString;
-import io.binnacle.api.etcdserverpb.Compare;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
@@ -86,9 +85,9 @@ final class GuardedWrites {
                     .setLease(past.lease()));
         }
         TxnRequest.Builder txn = TxnRequest.newBuilder()
-                .addCompare(guard(key, modRevision(live)))
+                .addCompare(LiveCluster.guard(difference.key(), modRevision(live)))
                 .addSuccess(write);
-        if (!original.equals(difference.key())) txn.addCompare(guard(LiveCluster.wire(original), modRevision(past)));
+        if (!original.equals(difference.key())) txn.addCompare(LiveCluster.guard(original, modRevision(past)));
         order.add(
                 difference.key(),
                 past == null ? null : past.value(),
@@ -97,13 +96,6 @@ final class GuardedWrites {
 
     private static long modRevision(@Nullable KeyValue seen) {
         return seen == null ? 0 : seen.modRevision();
-    }
-
-    private static Compare.Builder guard(ByteString key, long modRevision) {
-        return Compare.newBuilder()
-                .setKey(key)
-                .setTarget(Compare.CompareTarget.MOD)
-                .setModRevision(modRevision);
     }
 
     /** Sends spooled writes. */
@@ -153,7 +145,7 @@ final class GuardedWrites {
                 if (lease != 0 && leases.add(lease)) ensure(lease);
             }
             boolean copies = txn.getCompareCount() > writes.size();
-            if (stopped != null) txn.addCompare(guard(LiveCluster.wire(stopped.key()), stopped.modRevision()));
+            if (stopped != null) txn.addCompare(LiveCluster.guard(stopped.key(), stopped.modRevision()));
             TxnResponse response = commit(txn.build());
             if (!response.getSucceeded()) {
                 if (stopped != null && modRevision(cluster.get(stopped.key())) != stopped.modRevision())

@@ -2,6 +2,7 @@ package io.binnacle.toolkit.restore;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import io.binnacle.api.etcdserverpb.Compare;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.ResponseHeader;
@@ -12,6 +13,7 @@ import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.toolkit.cluster.ClusterConnection;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -98,6 +100,23 @@ public record LiveCluster(ClusterConnection cluster, Client client) implements A
     /** A copy for a request. */
     public static ByteString wire(Bytes bytes) {
         return ByteString.copyFrom(bytes.array(), bytes.offset(), bytes.length());
+    }
+
+    /** A read of a range at a revision, or at the newest one if that is 0. */
+    public static RangeRequest.Builder request(KeyRange range, long revision) {
+        Bytes to = range.to();
+        return RangeRequest.newBuilder()
+                .setKey(range.from().isEmpty() ? KeyRanges.ZERO : wire(range.from()))
+                .setRangeEnd(to == null ? KeyRanges.ZERO : wire(to))
+                .setRevision(revision);
+    }
+
+    /** Holds if a key was last written at a revision, or does not exist if that is 0. */
+    public static Compare.Builder guard(Bytes key, long modRevision) {
+        return Compare.newBuilder()
+                .setKey(wire(key))
+                .setTarget(Compare.CompareTarget.MOD)
+                .setModRevision(modRevision);
     }
 
     @Override

@@ -4,8 +4,8 @@ import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
-import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Rpc;
+import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.restore.OrderedPairs;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -34,8 +34,7 @@ public final class LivePairs implements OrderedPairs {
     public LivePairs(LiveCluster cluster, KeySelection selection) {
         this.cluster = cluster;
         this.selection = selection;
-        Bytes from = selection.range().from();
-        unlisted = from.isEmpty() ? after(from) : from;
+        unlisted = selection.range().from();
     }
 
     @Override
@@ -54,7 +53,8 @@ public final class LivePairs implements OrderedPairs {
     }
 
     private void list(Bytes from) throws IOException {
-        RangeRequest request = range(from, selection.range().to())
+        RangeRequest request = LiveCluster.request(
+                        new KeyRange(from, selection.range().to()), revision)
                 .setKeysOnly(true)
                 .setLimit(PAGE_KEYS)
                 .build();
@@ -70,15 +70,9 @@ public final class LivePairs implements OrderedPairs {
         for (int count = 1; count < PAGE_VALUES && !keys.isEmpty() && selection.contains(keys.element()); count++) {
             last = keys.remove();
         }
-        RangeResponse page = cluster.call(Rpc.range(), range(first, after(last)).build());
+        RangeRequest.Builder request = LiveCluster.request(new KeyRange(first, after(last)), revision);
+        RangeResponse page = cluster.call(Rpc.range(), request.build());
         page.getKvsList().forEach(pair -> pairs.add(KeyValue.decode(Bytes.of(pair.toByteArray()))));
-    }
-
-    private RangeRequest.Builder range(Bytes from, @Nullable Bytes to) {
-        return RangeRequest.newBuilder()
-                .setKey(LiveCluster.wire(from))
-                .setRangeEnd(to == null ? KeyRanges.ZERO : LiveCluster.wire(to))
-                .setRevision(revision);
     }
 
     private static Bytes after(Bytes key) {
