@@ -28,7 +28,7 @@ import java.util.List;
  * Creates the files of a member that starts from an existing database. Its cluster is new, and its log
  * starts with an entry adding each member. The caller decides which steps share a transaction.
  */
-public final class RestoredMember {
+public record RestoredMember(InitialCluster cluster) {
     /**
      * The term of those entries, whatever term the member is in. Members that are restored apart thus have the same
      * log, and no entry of theirs passes for a leader's.
@@ -39,12 +39,6 @@ public final class RestoredMember {
     private static final int CONF_CHANGE = 1;
 
     private static final int ADD_NODE = 0;
-
-    private final InitialCluster cluster;
-
-    public RestoredMember(InitialCluster cluster) {
-        this.cluster = cluster;
-    }
 
     public static void removeMembers(BoltWriter writer) {
         for (Bucket bucket : List.of(Bucket.MEMBERS, Bucket.MEMBERS_REMOVED)) {

@@ -7,11 +7,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes any value, in bounded time and memory. Thread-safe. */
-public final class Decoder {
-    private final PrefixSurvey survey;
-    private final EncryptionConfig keyring;
-    private final Predicate<Bytes> masked;
-
+public record Decoder(PrefixSurvey survey, EncryptionConfig keyring, Predicate<Bytes> masked) {
     /** Takes where the objects are, and the keys that open values. */
     public Decoder(KubernetesPrefixes prefixes, EncryptionConfig keyring) {
         this(new PrefixSurvey(prefixes, true), keyring);
@@ -22,12 +18,6 @@ public final class Decoder {
         this(survey, keyring, unused -> false);
     }
 
-    private Decoder(PrefixSurvey survey, EncryptionConfig keyring, Predicate<Bytes> masked) {
-        this.survey = survey;
-        this.keyring = keyring;
-        this.masked = masked;
-    }
-
     /** A decoder that also masks the values of the keys in which the pattern is found. */
     public Decoder masking(Pattern keys) {
         return new Decoder(survey, keyring, key -> keys.matcher(key.toUtf8()).find());
@@ -36,10 +26,6 @@ public final class Decoder {
     /** What the keys of Kubernetes begin with. */
     public KubernetesPrefixes prefixes() {
         return survey.prefixes();
-    }
-
-    public PrefixSurvey survey() {
-        return survey;
     }
 
     /** The parts of a key, or null if it is not the key of a Kubernetes object. */

@@ -21,8 +21,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads a time as people and programs write it: a date and time with any usual spelling of a zone, a time of the last
  * 24 hours with its zone, Unix time, {@code now}, or {@code 10m ago}. It never guesses a zone.
+ *
+ * @param local this machine's zone, which decides first what an abbreviation means
  */
-public final class Times {
+public record Times(Instant now, ZoneId local) {
 
     /** A text is no time, or could be several. The message says what to write instead. */
     public static class Unclear extends Exception {
@@ -74,15 +76,6 @@ public final class Times {
     private static final Pattern AGO = pattern("(?:(?:now)?-)?(?:" + AMOUNT + ")+(?:ago)?");
     private static final Map<Character, Long> UNIT_SECONDS =
             Map.of('s', 1L, 'm', 60L, 'h', 3_600L, 'd', 86_400L, 'w', 604_800L);
-
-    private final Instant now;
-    private final ZoneId local;
-
-    /** Takes the present and this machine's zone, which decides first what an abbreviation means. */
-    public Times(Instant now, ZoneId local) {
-        this.now = now;
-        this.local = local;
-    }
 
     private static Pattern pattern(String regex) {
         return Pattern.compile(regex, Pattern.CASE_INSENSITIVE);

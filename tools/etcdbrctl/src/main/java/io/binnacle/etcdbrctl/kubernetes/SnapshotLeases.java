@@ -10,18 +10,10 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** The two Leases that tell how far the backups reach. Thread-safe. */
-public final class SnapshotLeases {
+public record SnapshotLeases(KubernetesLease full, KubernetesLease delta) {
     private static final String ENABLED = "enable-snapshot-lease-renewal";
     private static final String FULL = "full-snapshot-lease-name";
     private static final String DELTA = "delta-snapshot-lease-name";
-
-    private final KubernetesLease full;
-    private final KubernetesLease delta;
-
-    private SnapshotLeases(Invocation call) throws CommandFailure {
-        full = new KubernetesLease(call.console(), call.flags().string(FULL));
-        delta = new KubernetesLease(call.console(), call.flags().string(DELTA));
-    }
 
     public static Flag[] flags() {
         return new Flag[] {
@@ -33,7 +25,10 @@ public final class SnapshotLeases {
 
     /** The Leases, if their renewal is enabled. Makes no request. */
     public static Optional<SnapshotLeases> open(Invocation call) throws CommandFailure {
-        return call.flags().bool(ENABLED) ? Optional.of(new SnapshotLeases(call)) : Optional.empty();
+        if (!call.flags().bool(ENABLED)) return Optional.empty();
+        return Optional.of(new SnapshotLeases(
+                new KubernetesLease(call.console(), call.flags().string(FULL)),
+                new KubernetesLease(call.console(), call.flags().string(DELTA))));
     }
 
     /** Records a full snapshot, unless a later one is recorded: the sidecar and {@code compact} both write here. */

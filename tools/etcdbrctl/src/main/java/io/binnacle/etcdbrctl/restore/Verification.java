@@ -19,8 +19,13 @@ import java.util.Comparator;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Proves a backup: replays it in a scratch directory, checks the file, and compares its hash with the cluster's. */
-public final class Verification {
+/**
+ * Proves a backup: replays it in a scratch directory, checks the file, and compares its hash with the cluster's.
+ *
+ * @param scratchParent needs room for the database
+ * @param notes is told how far a long step has come
+ */
+public record Verification(Archive archive, Path scratchParent, Consumer<String> notes) {
     /**
      * What a trial restore found.
      *
@@ -39,19 +44,8 @@ public final class Verification {
         }
     }
 
-    private final Archive archive;
-    private final Path scratchParent;
-    private final Consumer<String> notes;
-
-    /**
-     * The scratch directory is made in {@code scratchParent}, which needs room for the database.
-     *
-     * @param notes is told how far a long step has come
-     */
-    public Verification(Archive archive, Path scratchParent, Consumer<String> notes) {
-        this.archive = archive.alone();
-        this.scratchParent = scratchParent;
-        this.notes = notes;
+    public Verification {
+        archive = archive.alone();
     }
 
     /**

@@ -15,7 +15,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 
 /** The log on standard error, in logrus' text format: one line an entry, control characters escaped. Thread-safe. */
-public final class Log {
+public record Log(Output err, long level, String fields) {
     /** The default level. */
     public static final int INFO = 4;
 
@@ -26,18 +26,8 @@ public final class Log {
     private static final int WARNING = 3;
     private static final int DEBUG = 5;
 
-    private final Output err;
-    private final long level;
-    private final String fields;
-
     public Log(Output err, long level) {
         this(err, level, "");
-    }
-
-    private Log(Output err, long level, String fields) {
-        this.err = err;
-        this.level = level;
-        this.fields = fields;
     }
 
     public static Log of(Invocation call) {
