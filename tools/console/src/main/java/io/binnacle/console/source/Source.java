@@ -7,6 +7,8 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.Threads;
 import io.binnacle.console.source.ProgressMeter.Progress;
+import io.binnacle.etcdbrctl.schedule.Scheduler;
+import io.binnacle.etcdbrctl.schedule.SystemScheduler;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.restore.DatabaseFacts;
@@ -56,7 +58,7 @@ public final class Source implements Closeable {
     private final IndexMirror mirror = new IndexMirror();
     private final Jobs<PackedIndex> indexes = new Jobs<>(INDEXES_MAX, _ -> {});
     private final Jobs<SnapshotHash> hashes = new Jobs<>(1, _ -> {});
-    private final List<Thread> threads = new CopyOnWriteArrayList<>();
+    private final List<Scheduler.Task> threads = new CopyOnWriteArrayList<>();
 
     private Source(
             Store store,
@@ -134,13 +136,11 @@ public final class Source implements Closeable {
             mirror.stall(new Problem(Problem.Kind.INTERNAL, message + ": see the console's output"));
             log.error(message, bug);
         };
-        threads.add(Threads.platform(job, report).daemon().start(() -> {
+        threads.add(new SystemScheduler().start(job, report, () -> {
             try {
                 routine.run();
             } catch (IOException failure) {
                 mirror.stall(Problem.of(failure));
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
             }
         }));
     }
@@ -254,7 +254,7 @@ public final class Source implements Closeable {
     @Nullable
     Span held() throws IOException {
         try {
-            return store.spans().getFirst();
+            return store.span();
         } catch (Problem problem) {
             if (problem.kind() != Problem.Kind.UNAVAILABLE
                     || (timeline() == null && snapshots.spans().isEmpty())) throw problem;
@@ -327,7 +327,7 @@ public final class Source implements Closeable {
 
     /** The moment that a text names, as for {@link #revision}. */
     public RevisionView at(String moment) throws IOException {
-        return moment.isEmpty() ? view(store, store, store.newest()) : at(revision(moment));
+        return moment.isEmpty() ? view(store.origin(), store, store.newest()) : at(revision(moment));
     }
 
     /** The moment after a revision, from the store, a snapshot or the backups. */
@@ -336,11 +336,11 @@ public final class Source implements Closeable {
         if (held != null && revision > held.last()) {
             throw Problem.invalid("revision " + revision + " lies ahead: the newest is " + held.last());
         }
-        if (held != null && revision >= held.first()) return view(store, store, revision);
+        if (held != null && revision >= held.first()) return view(store.origin(), store, revision);
         checkedSnapshots();
         for (History past : pasts) {
             Store from = past.storeAt(revision);
-            if (from != null) return view(past, from, revision);
+            if (from != null) return view(past instanceof Backups ? Origin.BACKUP : Origin.SNAPSHOT, from, revision);
         }
         String advice =
                 backups == null ? snapshots.advice(revision) : backups.known().fault();
@@ -349,8 +349,8 @@ public final class Source implements Closeable {
                 "revision " + revision + " is compacted, and the oldest is " + store.oldest() + ": " + advice);
     }
 
-    private RevisionView view(History holder, Store from, long revision) {
-        return new RevisionView(from, new RevisionView.Shown(revision, time(revision), holder.origin()), nanos -> {
+    private RevisionView view(Origin origin, Store from, long revision) {
+        return new RevisionView(from, new RevisionView.Shown(revision, time(revision), origin), nanos -> {
             boolean mirrored = from.equals(store) && (!threads.isEmpty() || nanos <= 0);
             PackedIndex index = mirrored ? mirror.at(revision, nanos) : null;
             return index == null ? scanned(from, revision, nanos) : index;
@@ -469,14 +469,14 @@ public final class Source implements Closeable {
 
     @Override
     public void close() throws IOException {
-        threads.forEach(Thread::interrupt);
+        threads.forEach(Scheduler.Task::interrupt);
         try (Scratch _ = scratch;
-                Closeable _ = file == null ? store : file;
+                Store _ = store;
                 Snapshots _ = snapshots;
                 Backups _ = backups;
                 Jobs<SnapshotHash> _ = hashes;
                 Jobs<PackedIndex> _ = indexes) {
-            for (Thread thread : threads) thread.join(Duration.ofNanos(5 * WAIT_NANOS));
+            for (Scheduler.Task thread : threads) thread.join(5 * WAIT_NANOS);
         } catch (InterruptedException _) {
             throw ScanThrottle.interrupted();
         }

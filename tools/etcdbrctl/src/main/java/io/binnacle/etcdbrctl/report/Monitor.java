@@ -1,12 +1,13 @@
 package io.binnacle.etcdbrctl.report;
 
+import io.binnacle.base.text.ReportText;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
 import io.binnacle.command.Invocation;
-import io.binnacle.etcdbrctl.http.WebClient;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.Options;
 import io.binnacle.toolkit.web.Tls;
+import io.binnacle.toolkit.web.WebClient;
 import io.binnacle.toolkit.web.WebServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -84,8 +85,8 @@ public final class Monitor implements AutoCloseable {
 
     /** Like {@link #failed} without the log, for a failure that ends the command and is logged then. */
     public void count(Failure kind, String message) {
-        metrics.add(Metric.ERRORS_TOTAL, 1, kind.label());
-        metrics.add(Metric.SNAPSHOTTER_FAILURE, 1, kind.label());
+        metrics.add(Metric.ERRORS_TOTAL, 1, ReportText.of(kind));
+        metrics.add(Metric.SNAPSHOTTER_FAILURE, 1, ReportText.of(kind));
         if (webhook != null) webhook.post(kind, message);
     }
 

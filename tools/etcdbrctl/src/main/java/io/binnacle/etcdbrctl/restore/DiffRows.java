@@ -6,11 +6,11 @@ import io.binnacle.base.json.JsonObject;
 import io.binnacle.base.text.GoQuote;
 import io.binnacle.base.text.HumanBytes;
 import io.binnacle.base.text.RawText;
+import io.binnacle.base.text.ReportText;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Console;
 import io.binnacle.command.Flag;
 import io.binnacle.command.Invocation;
-import io.binnacle.kubernetes.Decoded;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.Diff;
 import io.binnacle.kubernetes.View;
@@ -59,10 +59,10 @@ record DiffRows(Layout layout, boolean values, @Nullable Decoder decoder) {
     }
 
     String line(Difference difference) {
-        String change = difference.kind().word();
+        String change = ReportText.of(difference.kind());
         String diff = decoder == null
                 ? ""
-                : Diff.of(decode(decoder, difference.from()), decode(decoder, difference.to()), View.YAML)
+                : Diff.of(decoder.decode(difference.from(), values), decoder.decode(difference.to(), values), View.YAML)
                         .unified();
         if (layout == Layout.JSON) {
             JsonObject json = json(difference.key())
@@ -73,12 +73,6 @@ record DiffRows(Layout layout, boolean values, @Nullable Decoder decoder) {
         }
         return line(change, difference.key(), text(difference.from()) + " -> " + text(difference.to()))
                 + diff.lines().map(each -> "\n    " + each).collect(Collectors.joining());
-    }
-
-    private @Nullable Decoded decode(Decoder decoder, @Nullable KeyValue pair) {
-        if (pair == null) return null;
-        Decoded decoded = decoder.decode(pair);
-        return values ? decoded.revealed() : decoded;
     }
 
     String skipped(Bytes key, String reason) {

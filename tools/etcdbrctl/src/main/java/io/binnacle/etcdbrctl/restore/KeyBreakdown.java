@@ -1,8 +1,8 @@
 package io.binnacle.etcdbrctl.restore;
 
-import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.base.text.RawText;
+import io.binnacle.base.text.ReportText;
 import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.kubernetes.KubernetesPrefixes;
 import io.binnacle.restore.OrderedPairs;
@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Counts the keys of a restore by kind and by namespace, and how they differ from the live cluster's. */
 final class KeyBreakdown {
@@ -35,16 +36,11 @@ final class KeyBreakdown {
         this.compared = compared;
     }
 
-    static KeyBreakdown of(OrderedPairs restored, KubernetesPrefixes prefixes) throws IOException {
-        KeyBreakdown breakdown = new KeyBreakdown(prefixes, false);
-        for (KeyValue pair; (pair = restored.next()) != null; ) breakdown.count(new Difference(null, pair));
-        return breakdown;
-    }
-
-    static KeyBreakdown against(OrderedPairs live, OrderedPairs restored, KubernetesPrefixes prefixes)
+    /** Without the live cluster's keys, nothing is compared. */
+    static KeyBreakdown of(@Nullable OrderedPairs live, OrderedPairs restored, KubernetesPrefixes prefixes)
             throws IOException {
-        KeyBreakdown breakdown = new KeyBreakdown(prefixes, true);
-        Difference.each(live, restored, breakdown::count);
+        KeyBreakdown breakdown = new KeyBreakdown(prefixes, live != null);
+        Difference.each(live == null ? () -> null : live, restored, breakdown::count);
         return breakdown;
     }
 
@@ -77,7 +73,7 @@ final class KeyBreakdown {
                 .reduce(0, Math::max);
         String layout = "%-" + Math.min(width, NAME_COLUMNS_MAX) + "s" + "  %8s".repeat(1 + columns.size());
         Stream<String> header =
-                Stream.concat(Stream.of(heading, "keys"), columns.stream().map(Difference.Kind::word));
+                Stream.concat(Stream.of(heading, "keys"), columns.stream().map(ReportText::of));
         List<String> lines = new ArrayList<>();
         if (!groups.isEmpty()) lines.add(layout.formatted(header.toArray()).toUpperCase(Locale.ROOT));
         List<JsonObject> rows = new ArrayList<>();
@@ -85,7 +81,7 @@ final class KeyBreakdown {
             JsonObject row = new JsonObject().put(heading, RawText.shown(name)).put("keys", counts.remaining());
             List<String> cells = new ArrayList<>(List.of(Log.printable(name), Long.toString(counts.remaining())));
             for (Difference.Kind kind : columns) {
-                row.put(kind.word(), counts.of(kind));
+                row.put(ReportText.of(kind), counts.of(kind));
                 cells.add(Long.toString(counts.of(kind)));
             }
             rows.add(row);

@@ -13,7 +13,6 @@ import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
 import io.binnacle.command.Invocation;
-import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.io.DataLayout;
 import io.binnacle.kubernetes.KubernetesPrefixes;
 import io.binnacle.restore.DataDirectory;
@@ -24,6 +23,7 @@ import io.binnacle.restore.Rewrite;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.Options;
 import io.binnacle.toolkit.cluster.ClusterConnection;
+import io.binnacle.toolkit.cluster.ClusterFlags;
 import io.binnacle.toolkit.restore.KeySelection;
 import io.binnacle.toolkit.restore.LiveCluster;
 import io.binnacle.toolkit.restore.LivePairs;
@@ -221,13 +221,13 @@ public final class RestoreCommand {
         if (cluster != null) {
             try (LiveCluster live = new LiveCluster(cluster);
                     OrderedPairs restored = past.pairs(KeySelection.ALL, scratch)) {
-                return KeyBreakdown.against(new LivePairs(live, KeySelection.ALL), restored, prefixes);
+                return KeyBreakdown.of(new LivePairs(live, KeySelection.ALL), restored, prefixes);
             } catch (LiveCluster.Failed e) {
                 log.warn("cannot compare with the live cluster: " + e.getMessage());
             }
         }
         try (OrderedPairs restored = past.pairs(KeySelection.ALL, scratch)) {
-            return KeyBreakdown.of(restored, prefixes);
+            return KeyBreakdown.of(null, restored, prefixes);
         }
     }
 

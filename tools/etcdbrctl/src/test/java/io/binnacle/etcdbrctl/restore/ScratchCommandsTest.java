@@ -13,7 +13,7 @@ import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.etcdbrctl.fixture.PodBackups;
-import io.binnacle.objects.sim.FaultyStore;
+import io.binnacle.objects.FaultyStore;
 import io.binnacle.toolkit.restore.PlanReplayer;
 import io.binnacle.toolkit.restore.RestorePoint;
 import java.io.IOException;
@@ -142,7 +142,7 @@ final class ScratchCommandsTest {
         Archive archive = new Archive(site.store(), new Archive.Settings(Codec.GZIP, () -> Keyring.NONE, "", clock));
         Verification.Result result =
                 new Verification(archive, site.root, _ -> {}).replay(plan, PlanReplayer.Mode.PINNED, Assertions::fail);
-        assertThat(result.faults()).isEmpty();
+        assertThat(result.failure()).isEmpty();
         return storedFiles() - before;
     }
 
