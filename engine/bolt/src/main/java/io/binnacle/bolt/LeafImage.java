@@ -1,5 +1,6 @@
 package io.binnacle.bolt;
 
+import java.nio.ByteBuffer;
 import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +27,9 @@ final class LeafImage {
 
     /** Like {@link #of}, but shares the copy that a {@linkplain Pages#passing pass} has made, while that lasts. */
     static @Nullable LeafImage passing(Page page) {
-        boolean copied = page.base == 0 && page.memory.hasArray() && page.memory.arrayOffset() == 0;
-        return copied ? new LeafImage(page.id, page.memory.array(), page.memory.capacity()) : of(page);
+        ByteBuffer memory = page.memory;
+        boolean copied = page.base == 0 && memory.hasArray() && memory.arrayOffset() == 0;
+        return copied ? new LeafImage(page.id, memory.array(), memory.capacity()) : of(page);
     }
 
     Bytes key(int index) {

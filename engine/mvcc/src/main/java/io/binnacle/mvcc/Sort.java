@@ -1,5 +1,6 @@
 package io.binnacle.mvcc;
 
+import java.util.Comparator;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.api.kv.Op;
 import io.binnacle.api.kv.Range;
@@ -129,7 +130,8 @@ public final class Sort {
      * @param bare whether the response needs only what the index knows of a pair
      */
     Pairs.Sorted of(Pairs.Walked walked, boolean bare) {
-        PriorityQueue<Candidate> lastFirst = new PriorityQueue<>((one, other) -> compare(other, one));
+        Comparator<Candidate> order = this::compare;
+        PriorityQueue<Candidate> lastFirst = new PriorityQueue<>(order.reversed());
         while (walked.next()) {
             Candidate next = candidate(walked);
             if (request.limit() > 0 && lastFirst.size() == request.limit()) {
@@ -143,7 +145,7 @@ public final class Sort {
             lastFirst.add(next);
         }
         Candidate[] found = lastFirst.toArray(Candidate[]::new);
-        Arrays.sort(found, this::compare);
+        Arrays.sort(found, order);
         ProtoWriter packed = new ProtoWriter();
         for (Candidate pair : found) {
             forget(pair);

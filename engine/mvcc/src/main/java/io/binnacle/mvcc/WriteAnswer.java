@@ -144,7 +144,7 @@ public final class WriteAnswer implements AutoCloseable {
         return view.compactRevision() <= oldestRevision && revision <= view.revision();
     }
 
-    /** Builds the response as {@link KvExecutor#range(MvccView, io.binnacle.api.kv.Range, BooleanSupplier)} does. */
+    /** Builds the response as {@link KvExecutor#read(MvccView, io.binnacle.api.kv.Op, BooleanSupplier)} does. */
     public Outcome read(MvccView view, BooleanSupplier wanted) {
         Check.that(isReadableIn(view), "the view lacks revisions of the write at %d", revision);
         ViewReads state = new ViewReads(view, wanted);
