@@ -11,7 +11,7 @@
 
   <artifactId>binnacle-io</artifactId>
   <name>Binnacle io</name>
-  <description>Files, pages, clocks, randomness and agents, in real and fault-injecting forms.</description>
+  <description>Files, pages, clocks, randomness and agents.</description>
 
   <dependencies>
     <dependency>
@@ -32,4 +32,17 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- The simulator uses fixtures of these tests, and its launcher builds it with -Dmaven.test.skip. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <skip>false</skip>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

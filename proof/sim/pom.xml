@@ -99,6 +99,13 @@
       <artifactId>binnacle-client</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- The disk and the clocks that fail on demand. -->
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-io</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+    </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>binnacle-base</artifactId>

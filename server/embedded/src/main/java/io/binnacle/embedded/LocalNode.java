@@ -4,7 +4,6 @@ import io.binnacle.base.Check;
 import io.binnacle.base.Threads;
 import io.binnacle.embedded.log.QuietLoggers;
 import io.binnacle.etcd.InProcessMember;
-import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.rpc.HttpTarget;
 import java.io.IOException;
@@ -12,7 +11,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -30,7 +28,7 @@ final class LocalNode {
     private final MemberPlan plan;
     private final Members members;
     private final Faults faults = new Faults();
-    private @Nullable SimDisk memory;
+    private @Nullable MemoryDisk memory;
     private volatile @Nullable Run latest;
     private volatile boolean running;
 
@@ -205,7 +203,7 @@ final class LocalNode {
     }
 
     void wipe() {
-        memory = new SimDisk(new SplittableRandom());
+        memory = new MemoryDisk();
     }
 
     boolean isInMemory() {
