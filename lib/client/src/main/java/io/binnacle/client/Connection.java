@@ -215,7 +215,6 @@ final class Connection implements AutoCloseable {
             Alarm alarm = quick ? null : new Alarm(call.deadline() - System.nanoTime(), () -> overdue(call));
             try (alarm) {
                 writer.data(flags, call.id(), head, message, from, bytes - ahead);
-                writer.flush(); // the server only replenishes the window for data it has received
                 at += bytes;
             } catch (IOException e) {
                 link.close(); // the reader notices and fails the calls

@@ -91,16 +91,13 @@ final class FrameWriter {
         out.flush();
     }
 
-    /** Writes a DATA frame with up to five prefix bytes followed by part of a message. */
+    /** Writes and flushes a DATA frame with up to five prefix bytes followed by part of a message. */
     synchronized void data(int flags, int stream, byte[] before, byte[] payload, int offset, int length)
             throws IOException {
         head(before.length + length, DATA, flags, stream);
         out.write(before);
         out.write(payload, offset, length);
-    }
-
-    synchronized void flush() throws IOException {
-        out.flush();
+        out.flush(); // the server only replenishes the window for data it has received
     }
 
     private void head(int length, int type, int flags, int stream) throws IOException {
