@@ -3,6 +3,8 @@ package io.binnacle.client.etcd;
 import io.binnacle.base.Code;
 import io.binnacle.client.Status;
 import io.binnacle.command.CommandFailure;
+import java.util.List;
+import java.util.regex.Pattern;
 
 /** A failed call, with the same error text as in Go's client. */
 public final class RpcFailure extends Exception {
@@ -10,7 +12,9 @@ public final class RpcFailure extends Exception {
     public static final String NOBODY_LISTENS =
             "check that a member is listening there, or specify another with --endpoints";
 
-    private static final long serialVersionUID = 1;
+    private static final Pattern DIAL_ERROR = Pattern.compile(
+            "latest balancer error: connection error: desc = \"(?:transport: )?(?:Error while dialing: )?(.*)\"");
+
     private final transient Status status;
 
     private RpcFailure(Status status) {
@@ -42,6 +46,26 @@ public final class RpcFailure extends Exception {
     /** Whether this is the given server error. */
     public boolean is(String text) {
         return description().equals(text);
+    }
+
+    /** Whether the call failed because no connection could be made. */
+    public boolean isDialError() {
+        return DIAL_ERROR.matcher(description()).matches();
+    }
+
+    /** Whether the call needs a login, or a user with more rights. */
+    public boolean isDenied() {
+        return description().endsWith("permission denied") || description().endsWith("user name is empty");
+    }
+
+    /** The description, without the wrapping that Go's client puts around the cause. */
+    public String reason() {
+        return DIAL_ERROR.matcher(description()).replaceFirst("$1");
+    }
+
+    /** Says where the call failed and why, followed by the hint unless that is empty. */
+    public String explain(List<String> endpoints, String hint) {
+        return String.join(",", endpoints) + ": " + reason() + (hint.isEmpty() ? "" : ": " + hint);
     }
 
     /** The user-facing message: a server's own errors verbatim, anything else in gRPC's format. */

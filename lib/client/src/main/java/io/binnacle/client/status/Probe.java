@@ -118,7 +118,7 @@ final class Probe implements AutoCloseable {
             committed = true;
         } catch (RpcFailure failed) {
             failure = failed;
-            if (scrape == null && CallFailures.isDialError(failed)) {
+            if (scrape == null && failed.isDialError()) {
                 readMetricsOfShedding(Math.min(reachNanos, left(deadline)));
             }
             mute = memberId() == 0
@@ -305,7 +305,7 @@ final class Probe implements AutoCloseable {
     String error() {
         if (failure == null) return "";
         if (!waitsFor.isEmpty()) return waitsFor;
-        if (CallFailures.isDialError(failure)) return CallFailures.cause(failure) + "; " + failure.hint();
+        if (failure.isDialError()) return failure.reason() + "; " + failure.hint();
         if (failure.code() == Code.DEADLINE_EXCEEDED) return TIMED_OUT;
         if (!failure.is("etcdserver: user name is empty")) return failure.text();
         return config.credentials().login()

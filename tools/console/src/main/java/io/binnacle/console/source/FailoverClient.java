@@ -12,7 +12,6 @@ import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.client.etcd.TlsSettings;
-import io.binnacle.client.status.CallFailures;
 import io.binnacle.client.status.Surveyor;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Console;
@@ -193,7 +192,7 @@ public final class FailoverClient implements AutoCloseable {
             try {
                 return dial(at);
             } catch (RpcFailure failure) {
-                reached |= !CallFailures.isDialError(failure)
+                reached |= !failure.isDialError()
                         && (failure.code() == Code.DEADLINE_EXCEEDED || failure.code() == Code.UNAVAILABLE);
                 if (left == 1) throw reached && logsIn() ? noLogin() : problem(failure);
             }
@@ -249,14 +248,14 @@ public final class FailoverClient implements AutoCloseable {
         if (said.endsWith("required revision has been compacted")) {
             return new Problem(Problem.Kind.GONE, "the cluster has just compacted that moment: choose it again");
         }
-        if (CallFailures.isDenied(failure)) {
+        if (failure.isDenied()) {
             return new Problem(
                     Problem.Kind.FORBIDDEN, said + ": " + cluster.identity().loginAdvice());
         }
         if (failure.code() == Code.INVALID_ARGUMENT) return Problem.invalid(said);
         String hint = failure.hint();
         if (hint.isEmpty() && failure.code() == Code.DEADLINE_EXCEEDED) hint = "the cluster may have no quorum";
-        return new Problem(Problem.Kind.UNAVAILABLE, CallFailures.explain(cluster.endpoints(), failure, hint));
+        return new Problem(Problem.Kind.UNAVAILABLE, failure.explain(cluster.endpoints(), hint));
     }
 
     @Override

@@ -12,7 +12,6 @@ import io.binnacle.client.etcd.ClientConfig;
 import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
-import io.binnacle.client.status.CallFailures;
 import java.io.IOException;
 import java.util.List;
 
@@ -123,7 +122,7 @@ public record ClusterConnection(
 
     /** Says where a call failed, why, and what to do. */
     public String explain(RpcFailure failure) {
-        String hint = CallFailures.isDenied(failure) ? identity.loginAdvice() : failure.hint();
-        return "etcd at " + CallFailures.explain(endpoints, failure, hint);
+        String hint = failure.isDenied() ? identity.loginAdvice() : failure.hint();
+        return "etcd at " + failure.explain(endpoints, hint);
     }
 }
