@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** An HTTP/2 protocol violation, which makes the connection unusable. */
 final class Malformed extends IOException {
-    private static final long serialVersionUID = 1;
-
     Malformed(String what) {
         super(what);
     }

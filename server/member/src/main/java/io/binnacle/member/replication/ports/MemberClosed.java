@@ -3,8 +3,6 @@ package io.binnacle.member.replication.ports;
 /** Thrown on an attempt to read from a stopped member. Does not indicate a member failure. */
 public final class MemberClosed extends IllegalStateException {
 
-    private static final long serialVersionUID = 1L;
-
     MemberClosed() {
         super("the member is closed");
     }

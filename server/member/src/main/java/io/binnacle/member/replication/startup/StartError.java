@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
  * A member cannot start with its configuration and directory contents. The message says what is wrong, where and why.
  */
 public final class StartError extends Exception {
-    private static final long serialVersionUID = 1L;
     private static final int REFUSED = 1;
     private static final int PANIC = 2;
 
