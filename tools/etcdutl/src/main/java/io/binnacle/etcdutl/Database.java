@@ -3,12 +3,14 @@ package io.binnacle.etcdutl;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltOptions;
+import io.binnacle.bolt.BoltWriter;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Invocation;
 import io.binnacle.io.Disk;
 import io.binnacle.io.SystemDisk;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /** Opens a database file that no process is using, and reports errors with etcd's messages. */
 final class Database {
@@ -57,12 +59,23 @@ final class Database {
     }
 
     private static CommandFailure locked(Invocation call, String name, UtlLog log) {
-        log.line("panic", "failed to open database", "path", name, "error", "timeout");
+        log.with("path", name).with("error", "timeout").line("panic", "failed to open database");
         call.err()
                 .line("panic: failed to open database")
                 .line("")
                 .line(name + " is locked by a running member: stop it first");
         return CommandFailure.silent(CRASH_EXIT);
+    }
+
+    /** Commits a change, or leaves the file as it was. */
+    static void transaction(BoltFile file, Consumer<BoltWriter> change) {
+        BoltWriter writer = file.begin();
+        try {
+            change.accept(writer);
+            writer.commit();
+        } finally {
+            writer.rollback();
+        }
     }
 
     /** Reports a malformed page with its location, using the exit code of etcd's crash. */

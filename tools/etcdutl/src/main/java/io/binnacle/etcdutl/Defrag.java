@@ -47,18 +47,12 @@ final class Defrag {
         try (BoltFile file = Database.open(call, path, name, false, log)) {
             long size = file.sizeBytes();
             long inUse = file.sizeInUseBytes();
-            log.info(
-                    "defragmenting",
-                    "path",
-                    name,
-                    "current-db-size-bytes",
-                    size,
-                    "current-db-size",
-                    HumanBytes.format(size),
-                    "current-db-size-in-use-bytes",
-                    inUse,
-                    "current-db-size-in-use",
-                    HumanBytes.format(inUse));
+            log.with("path", name)
+                    .with("current-db-size-bytes", size)
+                    .with("current-db-size", HumanBytes.format(size))
+                    .with("current-db-size-in-use-bytes", inUse)
+                    .with("current-db-size-in-use", HumanBytes.format(inUse))
+                    .info("defragmenting");
             ProgressBar progress = new ProgressBar(call, "defragmenting", inUse);
             long[] after = rewrite(file, scratch, progress);
             inherit(path, scratch);
@@ -66,24 +60,15 @@ final class Defrag {
             disk.rename(scratch, path);
             disk.syncDirectory(Objects.requireNonNull(path.getParent()));
             progress.end();
-            log.info(
-                    "finished defragmenting directory",
-                    "path",
-                    name,
-                    "current-db-size-bytes-diff",
-                    after[0] - size,
-                    "current-db-size-bytes",
-                    after[0],
-                    "current-db-size",
-                    HumanBytes.format(after[0]),
-                    "current-db-size-in-use-bytes-diff",
-                    after[1] - inUse,
-                    "current-db-size-in-use-bytes",
-                    after[1],
-                    "current-db-size-in-use",
-                    HumanBytes.format(after[1]),
-                    "took",
-                    GoDuration.format(System.nanoTime() - began));
+            log.with("path", name)
+                    .with("current-db-size-bytes-diff", after[0] - size)
+                    .with("current-db-size-bytes", after[0])
+                    .with("current-db-size", HumanBytes.format(after[0]))
+                    .with("current-db-size-in-use-bytes-diff", after[1] - inUse)
+                    .with("current-db-size-in-use-bytes", after[1])
+                    .with("current-db-size-in-use", HumanBytes.format(after[1]))
+                    .with("took", GoDuration.format(System.nanoTime() - began))
+                    .info("finished defragmenting directory");
         } catch (IOException | BoltException e) {
             throw CommandFailure.of(1, "Failed to defragment etcd data[" + dir + "] (" + e.getMessage() + ")");
         } finally {

@@ -7,7 +7,6 @@ import io.binnacle.base.text.GoNumbers;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltSnapshot;
-import io.binnacle.bolt.BoltWriter;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Invocation;
 import io.binnacle.io.DataLayout;
@@ -39,7 +38,7 @@ final class Migrate {
                 throw CommandFailure.of(1, "missing term information");
             }
             if (current.equals(target)) {
-                log.info("storage version up-to-date", "storage-version", target.shown());
+                log.with("storage-version", target.shown()).info("storage version up-to-date");
                 return;
             }
             try {
@@ -49,7 +48,7 @@ final class Migrate {
                 move(file, current, target, log);
             } catch (CommandFailure failed) {
                 if (!call.flags().bool("force")) throw failed;
-                log.info("normal migrate failed, trying with force", "error", String.valueOf(failed.getMessage()));
+                log.with("error", String.valueOf(failed.getMessage())).info("normal migrate failed, trying with force");
                 force(file, target, log);
             }
         } catch (BoltException | IOException e) {
@@ -99,31 +98,27 @@ final class Migrate {
         for (long minor = from.minor() + step; minor != to.minor() + step; minor += step) {
             StorageVersion version = new StorageVersion(to.major(), minor);
             store(file, version);
-            log.info("updated storage version", "new-storage-version", version.stored());
+            log.with("new-storage-version", version.stored()).info("updated storage version");
         }
     }
 
     private static void force(BoltFile file, StorageVersion target, UtlLog log) {
         store(file, target);
         if (target.compareTo(StorageVersion.UNSTORED) > 0) {
-            log.line("warn", "forcefully set storage version", "storage-version", target.shown());
+            log.with("storage-version", target.shown()).line("warn", "forcefully set storage version");
         } else {
             log.line("warn", "forcefully cleared storage version");
         }
     }
 
     private static void store(BoltFile file, StorageVersion version) {
-        BoltWriter writer = file.begin();
-        try {
+        Database.transaction(file, writer -> {
             writer.createBucket(Bucket.META.bucketName());
             if (version.compareTo(StorageVersion.UNSTORED) > 0) {
                 writer.put(Bucket.META.bucketName(), MetaKeys.STORAGE_VERSION, Bytes.utf8(version.stored()));
             } else {
                 writer.delete(Bucket.META.bucketName(), MetaKeys.STORAGE_VERSION);
             }
-            writer.commit();
-        } finally {
-            writer.rollback();
-        }
+        });
     }
 }

@@ -20,19 +20,7 @@ import java.util.function.Consumer;
  * Turns a copied database into a new member's. The transactions and log lines follow etcd's, so that the resulting
  * files differ only by their checksums.
  */
-final class RestoreSteps {
-
-    private final Invocation call;
-    private final UtlLog log;
-    private final Path db;
-    private final InitialCluster cluster;
-
-    RestoreSteps(Invocation call, UtlLog log, Path db, InitialCluster cluster) {
-        this.call = call;
-        this.log = log;
-        this.db = db;
-        this.cluster = cluster;
-    }
+record RestoreSteps(Invocation call, UtlLog log, Path db, InitialCluster cluster) {
 
     void run(Disk disk, Path wal, Path snap, long bump) throws IOException, CommandFailure, InterruptedException {
         RestoredMember member = new RestoredMember(cluster);
@@ -40,26 +28,20 @@ final class RestoreSteps {
         try (BoltFile file = Database.open(call, db, db.toString(), false, log)) {
             twice(file, RestoredMember::removeMembers);
             if (bump != 0) twice(file, writer -> bump(file, writer, bump));
-            transaction(file, member::addMembers);
+            Database.transaction(file, member::addMembers);
             cluster.members().forEach(this::logAdded);
             member.writeLog(disk, call.flags().string("name"), RestoredMember.FIRST_TERM, wal, snap);
-            transaction(file, member::setIndex);
+            Database.transaction(file, member::setIndex);
         }
     }
 
     private void logAdded(InitialCluster.Founder member) {
-        log.info(
-                "added member",
-                "cluster-id",
-                Long.toHexString(cluster.clusterId()),
-                "local-member-id",
-                "0",
-                "added-peer-id",
-                Long.toHexString(member.id()),
-                "added-peer-peer-urls",
-                member.peerUrls(),
-                "added-peer-is-learner",
-                false);
+        log.with("cluster-id", Long.toHexString(cluster.clusterId()))
+                .with("local-member-id", "0")
+                .with("added-peer-id", Long.toHexString(member.id()))
+                .with("added-peer-peer-urls", member.peerUrls())
+                .with("added-peer-is-learner", false)
+                .info("added member");
     }
 
     private void bump(BoltFile file, BoltWriter writer, long by) {
@@ -72,8 +54,11 @@ final class RestoreSteps {
             }
         }
         long next = latest + by;
-        log.info("bumping latest revision", "latest-revision", latest, "bump-amount", by, "new-latest-revision", next);
-        log.info("marking revision compacted", "revision", next);
+        log.with("latest-revision", latest)
+                .with("bump-amount", by)
+                .with("new-latest-revision", next)
+                .info("bumping latest revision");
+        log.with("revision", next).info("marking revision compacted");
         RestoredMember.bump(writer, next);
     }
 
@@ -82,17 +67,7 @@ final class RestoreSteps {
      * transaction id.
      */
     private static void twice(BoltFile file, Consumer<BoltWriter> change) {
-        transaction(file, change);
-        transaction(file, _ -> {});
-    }
-
-    private static void transaction(BoltFile file, Consumer<BoltWriter> change) {
-        BoltWriter writer = file.begin();
-        try {
-            change.accept(writer);
-            writer.commit();
-        } finally {
-            writer.rollback();
-        }
+        Database.transaction(file, change);
+        Database.transaction(file, _ -> {});
     }
 }

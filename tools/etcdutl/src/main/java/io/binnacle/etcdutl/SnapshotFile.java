@@ -20,22 +20,12 @@ import java.util.StringJoiner;
 /**
  * A file from {@code snapshot save}, which is a database followed by its SHA-256, or a plain database with no checksum.
  */
-final class SnapshotFile implements AutoCloseable {
+record SnapshotFile(FileChannel file, String name, long bytes) implements AutoCloseable {
     private static final int SUM_BYTES = 32;
     /** A database consists of whole pages, so only a checksum leaves a remainder modulo this size. */
     private static final int BLOCK_BYTES = 512;
 
     private static final int COPY_BYTES = 1 << 20;
-
-    private final FileChannel file;
-    private final String name;
-    private final long bytes;
-
-    private SnapshotFile(FileChannel file, String name, long bytes) {
-        this.file = file;
-        this.name = name;
-        this.bytes = bytes;
-    }
 
     static SnapshotFile open(Invocation call, String name) throws CommandFailure, IOException {
         Path path = call.console().file(name);

@@ -65,19 +65,14 @@ final class SnapshotRestore {
         String walDir = flags.string("wal-dir").isEmpty() ? joined(dataDir, DataLayout.WAL) : flags.string("wal-dir");
         checkAbsent(dataDir, walDir);
         String source = call.arguments().getFirst();
-        Object[] fields = {
-            "path",
-            source,
-            "wal-dir",
-            walDir,
-            "data-dir",
-            dataDir,
-            "snap-dir",
-            joined(dataDir, DataLayout.SNAP),
-            "initial-memory-map-size",
-            new BigInteger(Long.toUnsignedString(flags.number("initial-memory-map-size")))
-        };
-        log.info("restoring snapshot", fields);
+        UtlLog ofRestore = log.with("path", source)
+                .with("wal-dir", walDir)
+                .with("data-dir", dataDir)
+                .with("snap-dir", joined(dataDir, DataLayout.SNAP))
+                .with(
+                        "initial-memory-map-size",
+                        new BigInteger(Long.toUnsignedString(flags.number("initial-memory-map-size"))));
+        ofRestore.info("restoring snapshot");
         boolean done = false;
         try {
             restore(source, dataDir, walDir, cluster, bump);
@@ -89,7 +84,7 @@ final class SnapshotRestore {
         } finally {
             if (!done) removeMade();
         }
-        log.info("restored snapshot", fields);
+        ofRestore.info("restored snapshot");
     }
 
     /** Adds the path to the OS's disk-full message, which does not name a file. */
