@@ -1,6 +1,5 @@
 package io.binnacle.member.safety.autopilot.membership;
 
-import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.MemberIds;
 import io.binnacle.io.Clock;
@@ -9,7 +8,6 @@ import io.binnacle.io.Disk;
 import io.binnacle.io.RestoreIds;
 import io.binnacle.member.replication.cluster.HttpRemoteCluster;
 import io.binnacle.member.replication.cluster.PeerCalls;
-import io.binnacle.member.replication.cluster.PeerHttp;
 import io.binnacle.member.replication.startup.DataOwner;
 import io.binnacle.member.replication.startup.Loss;
 import io.binnacle.member.replication.startup.NewIdentity;
@@ -50,20 +48,13 @@ import org.slf4j.LoggerFactory;
  *   <li>To join, it asks the leader for a place. Once that is granted, it puts any old data aside.
  * </ol>
  */
-final class PodPlacement implements Placement {
+final class PodPlacement extends Placement {
     private static final Logger LOG = LoggerFactory.getLogger(PodPlacement.class);
 
-    private final MemberSetup setup;
     private final Pod pod;
-    private final Loss loss;
     private final Disk disk;
-    private final PeerCalls calls;
     private final Scale.Source source;
-    private final AddressProof proof;
-    private final OldData oldData;
-    private final RejoinFile file;
     private final RestoreIds restoreIds;
-    private final WaitReason waiting;
     private final PodReport own;
 
     /** The ordinals that were seen with data. They must answer before a founding, even if they are scaled away. */
@@ -74,8 +65,6 @@ final class PodPlacement implements Placement {
 
     private OptionalLong replaces = OptionalLong.empty();
     private int surveys;
-    private boolean done;
-    private @Nullable NewIdentity identity;
 
     PodPlacement(
             MemberSetup setup,
@@ -86,18 +75,11 @@ final class PodPlacement implements Placement {
             Scale.Source source,
             AddressProof proof)
             throws IOException {
-        this.setup = setup;
+        super(setup, loss, disk, clock, calls, proof, "for its place in the cluster");
         this.pod = Check.present(setup.cluster().pod());
-        this.loss = loss;
         this.disk = disk;
-        this.calls = calls;
         this.source = source;
-        this.proof = proof;
-        this.oldData = new OldData(setup, disk, clock);
-        oldData.checkMovable();
-        this.file = new RejoinFile(disk, setup);
         this.restoreIds = new RestoreIds(disk, setup.storage().dataDir());
-        this.waiting = new WaitReason(clock, "for its place in the cluster");
         List<String> restores = loss.owner().hasData() ? restoreIds.read() : List.of();
         Holds holds = loss.owner().hasData() ? Holds.OLD_DATA : Holds.NOTHING;
         if (restoreIds.isPending() && pod.accepts(restores)) holds = Holds.RESTORED_DATA;
@@ -109,7 +91,7 @@ final class PodPlacement implements Placement {
     }
 
     @Override
-    public void ask(Consumer<Placement.Step> then) {
+    public void ask(Consumer<Step> then) {
         PodReport serving = guide;
         if (serving != null) {
             askLeader(serving, then);
@@ -120,7 +102,7 @@ final class PodPlacement implements Placement {
     }
 
     /** Runs on any thread. */
-    private void survey(Scale scale, Set<Integer> known, Consumer<Placement.Step> then) {
+    private void survey(Scale scale, Set<Integer> known, Consumer<Step> then) {
         int pods = scale instanceof Scale.Known read ? Math.max(read.replicas(), read.pods()) : 0;
         IntStream ordinals = IntStream.range(0, Pod.REPLICAS_MAX).filter(each -> each < pods || known.contains(each));
         PodSurvey.take(calls, pod, ordinals, survey -> then.accept(() -> onSurvey(scale, survey)));
@@ -130,7 +112,7 @@ final class PodPlacement implements Placement {
         if (scale.includes(pod.ordinal())) remember(survey);
         switch (rules().decide(scale, survey)) {
             case PlacementRules.Wait(String reason) -> {
-                return waiting.pause(reason);
+                return pause(reason);
             }
             case PlacementRules.Join(List<PodReport> serving) ->
                 guide = serving.get(Math.floorMod(surveys++, serving.size())); // one may name a deposed leader
@@ -179,7 +161,7 @@ final class PodPlacement implements Placement {
                 .flatMap(each -> each.restores().stream())
                 .toList());
         LOG.atInfo().addKeyValue("restore-ids", own.restores()).log("all pods wait; starting on the restored data");
-        done = true;
+        end(null);
     }
 
     /** The ids are random, so that no volume of an earlier cluster passes for one of this. */
@@ -193,11 +175,10 @@ final class PodPlacement implements Placement {
         List<String> urls = List.of(pod.peerUrl());
         long id = MemberIds.member(urls, proof.nonce());
         Member self = new Member(id, urls, false, pod.name(0), List.of());
-        identity = new NewIdentity(id, MemberIds.cluster(List.of(id)), List.of(self), List.of());
-        done = true;
+        end(new NewIdentity(id, MemberIds.cluster(List.of(id)), List.of(self), List.of()));
     }
 
-    private void askLeader(PodReport serving, Consumer<Placement.Step> then) {
+    private void askLeader(PodReport serving, Consumer<Step> then) {
         boolean foreign = loss.clusterId().isPresent() && !loss.clusterId().equals(serving.clusterId());
         DataOwner lost = foreign ? new DataOwner.Unknown() : loss.owner();
         var request = new MembershipRequest.Replace(
@@ -206,12 +187,8 @@ final class PodPlacement implements Placement {
         request.send(calls, serving.leader(), serving.clusterId().orElseThrow(), timeoutNanos, response -> {
             MembershipResponse answer = MembershipResponse.in(response);
             if (MembershipResponse.isUnsupported(response)) {
-                calls.call(
+                askForMembers(
                         serving.leader(),
-                        "GET",
-                        "/members",
-                        PeerHttp.ANY_LIST,
-                        Bytes.EMPTY,
                         timeoutNanos,
                         list -> then.accept(() -> onResponse(serving, byHand(serving, request, answer, list))));
             } else {
@@ -239,33 +216,17 @@ final class PodPlacement implements Placement {
             return Duration.ZERO;
         }
         guide = null;
-        if (decision.kind() != Kind.GRANTED) return waiting.pause("the leader does not admit it: " + decision.reason());
+        if (decision.kind() != Kind.GRANTED) return pause("the leader does not admit it: " + decision.reason());
         note();
         oldData.giveUp(loss, rules().isRedundantBeside(serving));
         restoreIds.adopt(serving.restores());
-        identity = new NewIdentity(decision.id(), serving.clusterId().orElseThrow(), List.of(), answer.members());
-        done = true;
+        end(new NewIdentity(decision.id(), serving.clusterId().orElseThrow(), List.of(), answer.members()));
         return Duration.ZERO;
     }
 
     private void note() throws StartError, IOException {
         file.write(new RejoinFile.Note(
                 loss.withPeerUrls(holders.stream().map(pod::peerUrl).toList()), OptionalLong.empty()));
-    }
-
-    @Override
-    public boolean isDone() {
-        return done;
-    }
-
-    @Override
-    public @Nullable NewIdentity identity() {
-        return identity;
-    }
-
-    @Override
-    public String waitsFor() {
-        return waiting.text();
     }
 
     @Override

@@ -1,11 +1,9 @@
 package io.binnacle.member.safety.autopilot.membership;
 
-import io.binnacle.base.Bytes;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Disk;
 import io.binnacle.member.replication.cluster.HttpRemoteCluster;
 import io.binnacle.member.replication.cluster.PeerCalls;
-import io.binnacle.member.replication.cluster.PeerHttp;
 import io.binnacle.member.replication.startup.Loss;
 import io.binnacle.member.replication.startup.NewIdentity;
 import io.binnacle.member.replication.startup.RejoinFile;
@@ -33,7 +31,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,7 +46,7 @@ import org.slf4j.LoggerFactory;
  *   <li>It moves its old data aside, and starts as that learner. The leader promotes it once it has caught up.
  * </ol>
  */
-final class Rejoin implements Placement {
+final class Rejoin extends Placement {
 
     private static final Logger LOG = LoggerFactory.getLogger(Rejoin.class);
 
@@ -64,13 +61,6 @@ final class Rejoin implements Placement {
      */
     private static final int UNSUPPORTED_ROUNDS_MAX = 10;
 
-    private final MemberSetup setup;
-    private final Loss loss;
-    private final WaitReason waiting;
-    private final PeerCalls calls;
-    private final AddressProof proof;
-    private final RejoinFile file;
-    private final OldData oldData;
     private final List<String> urls = new ArrayList<>();
     /** Who has called the peer port since the last request. One that does not fit calls again. */
     private final Queue<DiallingPeer> callers = new ArrayBlockingQueue<>(URLS_MAX);
@@ -89,19 +79,10 @@ final class Rejoin implements Placement {
     private boolean unsupported;
     private int unsupportedRounds;
 
-    private @Nullable NewIdentity identity;
-
     /** Begins a rejoin, or resumes the one that is noted on the disk. */
     Rejoin(MemberSetup setup, Loss loss, Disk disk, Clock clock, PeerCalls calls, AddressProof proof)
             throws IOException {
-        this.setup = setup;
-        this.loss = loss;
-        this.waiting = new WaitReason(clock, "to rejoin the cluster");
-        this.calls = calls;
-        this.proof = proof;
-        this.file = new RejoinFile(disk, setup);
-        this.oldData = new OldData(setup, disk, clock);
-        oldData.checkMovable();
+        super(setup, loss, disk, clock, calls, proof, "to rejoin the cluster");
         RejoinFile.Note note = file.read();
         this.replaces = note == null ? OptionalLong.empty() : note.replaces();
         this.resumes = replaces.isPresent();
@@ -110,11 +91,6 @@ final class Rejoin implements Placement {
         LOG.atWarn()
                 .addKeyValue("reason", loss.evidence())
                 .log("this member cannot go on under its id; asking the cluster for a new one");
-    }
-
-    @Override
-    public boolean isDone() {
-        return identity != null;
     }
 
     @Override
@@ -127,19 +103,14 @@ final class Rejoin implements Placement {
     }
 
     @Override
-    public @Nullable NewIdentity identity() {
-        return identity;
-    }
-
-    @Override
-    public void ask(Consumer<Placement.Step> next) {
+    public void ask(Consumer<Step> next) {
         for (DiallingPeer caller = callers.poll(); caller != null; caller = callers.poll()) {
             if (clusterId.equals(OptionalLong.of(caller.clusterId()))) learn(caller.peerUrls());
         }
         Consumer<PeerAnswer> then = response -> next.accept(() -> onResponse(response));
         Member voter = voters.peek();
         if (voter == null) {
-            calls.call(List.of(lookupUrl()), "GET", "/members", PeerHttp.ANY_LIST, Bytes.EMPTY, LOOKUP_NANOS, then);
+            askForMembers(List.of(lookupUrl()), LOOKUP_NANOS, then);
             return;
         }
         MembershipRequest request = new MembershipRequest.Replace(
@@ -174,7 +145,7 @@ final class Rejoin implements Placement {
             case ELSEWHERE -> skipVoter(voter, decision.reason(), MembershipResponse.isUnsupported(response));
             case WAIT -> {
                 unsupportedRounds = 0;
-                yield waiting.pause(decision.reason());
+                yield pause(decision.reason());
             }
             case READY -> {
                 replaces = OptionalLong.of(decision.id());
@@ -185,7 +156,7 @@ final class Rejoin implements Placement {
             case GRANTED -> {
                 note();
                 oldData.giveUp(loss, false);
-                identity = new NewIdentity(decision.id(), clusterId.orElseThrow(), List.of(), answer.members());
+                end(new NewIdentity(decision.id(), clusterId.orElseThrow(), List.of(), answer.members()));
                 yield Duration.ZERO;
             }
             case REFUSED -> throw refusal(decision.reason());
@@ -199,12 +170,12 @@ final class Rejoin implements Placement {
                 response instanceof PeerAnswer.Answered answered ? HttpRemoteCluster.foundIn(url, answered) : null;
         if (found == null) {
             // One silent address, such as this member's former one, must not hide what the others have said.
-            return --silentLookupsLeft > 0 ? waiting.pause() : waiting.pause("no member answers at " + url);
+            return --silentLookupsLeft > 0 ? pause() : pause("no member answers at " + url);
         }
         silentLookupsLeft = urls.size();
         if (clusterId.isPresent() && found.clusterId() != clusterId.getAsLong())
-            return waiting.pause(url + " is of another cluster");
-        if (found.members().stream().noneMatch(this::mayLead)) return waiting.pause(url + " knows no other voter");
+            return pause(url + " is of another cluster");
+        if (found.members().stream().noneMatch(this::mayLead)) return pause(url + " knows no other voter");
         clusterId = OptionalLong.of(found.clusterId());
         for (Member member : found.members()) {
             learn(member.peerUrls());
@@ -233,12 +204,7 @@ final class Rejoin implements Placement {
         String reason = "no leader in mode full takes the request " + errors;
         unsupportedRounds = unsupported ? unsupportedRounds + 1 : 0;
         if (unsupportedRounds == UNSUPPORTED_ROUNDS_MAX) throw refusal(reason);
-        return waiting.pause(reason);
-    }
-
-    @Override
-    public String waitsFor() {
-        return waiting.text();
+        return pause(reason);
     }
 
     private void note() throws StartError, IOException {
