@@ -42,11 +42,11 @@ import io.binnacle.member.safety.autopilot.membership.ScaleWatch;
 import io.binnacle.member.safety.autopilot.repair.SelfRepair;
 import io.binnacle.member.safety.autopilot.space.SpacePilot;
 import io.binnacle.member.safety.guard.AmnesiaGuard;
-import io.binnacle.member.safety.guard.DamageGuard;
 import io.binnacle.member.safety.guard.GuardFile;
 import io.binnacle.member.safety.guard.ProgressRoute;
 import io.binnacle.member.safety.hashes.HashHttp;
 import io.binnacle.member.safety.hashes.HashMonitor;
+import io.binnacle.member.safety.hashes.InitialHashCheck;
 import io.binnacle.member.safety.standby.Freshness;
 import io.binnacle.member.safety.standby.RequestLimits;
 import io.binnacle.member.safety.standby.RollbackWatch;
@@ -375,7 +375,8 @@ public final class WiredMember {
     public void checkWithPeers(boolean enableV2, boolean compareHashes) throws StartError, InterruptedException {
         InitialPeerCheck.run(member, others, enableV2);
         if (member.health().state().isDamaged()) return; // it serves nobody until the majority confirms its keys
-        if (compareHashes || !guardFile.damage().isEmpty()) DamageGuard.check(member, host.peerCalls(), guardFile);
+        if (compareHashes || !guardFile.damage().isEmpty())
+            InitialHashCheck.run(member, host.peerCalls(), guardFile.damage(), guardFile::damage);
     }
 
     /** Closes a member whose agents never ran. A failure is only logged, so that it cannot hide why they did not. */

@@ -1,12 +1,17 @@
 package io.binnacle.member.safety.hashes;
 
+import io.binnacle.io.DataPart;
 import io.binnacle.member.replication.cluster.PeerCalls;
 import io.binnacle.member.replication.ports.LocalMember;
+import io.binnacle.member.replication.startup.Remedy;
+import io.binnacle.member.replication.startup.RepairingStart;
+import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.member.state.commands.Member;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,11 +26,34 @@ public final class InitialHashCheck {
     private InitialHashCheck() {}
 
     /**
-     * Returns why this member's keys count as damaged, or an empty text if they do not.
+     * Runs the check. A refusal is stored, since a compaction soon leaves nothing to compare. It stands until a
+     * majority confirms this member's keys.
      *
-     * @param before the result of the last check, which stands if the peers' answers decide nothing
+     * @param before the stored refusal, or empty; it stands if the peers' answers decide nothing
+     * @param store takes what replaces it
+     * @throws StartError if a peer's keys differ and no majority has this member's, now or at an earlier start
      */
-    public static String damage(LocalMember member, PeerCalls calls, String before) throws InterruptedException {
+    public static void run(LocalMember member, PeerCalls calls, String before, Consumer<String> store)
+            throws StartError, InterruptedException {
+        String damage = damage(member, calls, before);
+        if (!damage.equals(before)) store.accept(damage);
+        if (!damage.isEmpty()) {
+            String repair = RepairingStart.repairs(member.setup())
+                    ? "Started again, it fetches a database that the majority confirms, if there is one. "
+                    : "";
+            String why = damage + ". " + repair + Remedy.replace(member.id(), member.setup())
+                    + ". If its keys are known to be right, run: "
+                    + DataPart.GUARD.command(member.setup().storage().dataDir());
+            LOG.atError().addKeyValue("error", why).log("checkInitialHashKV failed");
+            throw new StartError(why);
+        }
+        LOG.atInfo()
+                .addKeyValue("local-member-id", Member.hex(member.id()))
+                .log("initial corruption checking passed; no corruption");
+    }
+
+    /** Why this member's keys count as damaged; empty if they do not. */
+    private static String damage(LocalMember member, PeerCalls calls, String before) throws InterruptedException {
         String id = Member.hex(member.id());
         long limitNanos = member.setup().timing().requestTimeoutNanos();
         LOG.atInfo()
