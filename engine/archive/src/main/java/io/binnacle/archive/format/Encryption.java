@@ -1,6 +1,7 @@
 package io.binnacle.archive.format;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Crc32c;
 import io.binnacle.objects.BulkInput;
 import io.binnacle.objects.BulkOutput;
 import java.io.EOFException;
@@ -12,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
-import java.util.zip.CRC32C;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
@@ -75,9 +75,7 @@ public final class Encryption {
     }
 
     private static int checksum(byte[] header) {
-        CRC32C crc = new CRC32C();
-        crc.update(header, 0, CHECKED_BYTES);
-        return (int) crc.getValue();
+        return Crc32c.update(0, header, 0, CHECKED_BYTES);
     }
 
     /** Converts the next chunk. Only the last one does not fill its array. */

@@ -1,6 +1,7 @@
 package io.binnacle.member.replication.startup;
 
 import io.binnacle.base.MemberIds;
+import io.binnacle.base.text.GoQuote;
 import io.binnacle.member.replication.transport.RemoteCluster;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.commands.SemVer;
@@ -166,7 +167,7 @@ final class ClusterBootstrap {
                                     .toList())
                     + " but missing from --initial-cluster=" + entries(advertised));
         }
-        String how = "len(" + quoted(advertised) + ") != len(" + quoted(ownUrls) + ")";
+        String how = "len(" + GoQuote.list(advertised) + ") != len(" + GoQuote.list(ownUrls) + ")";
         if (asMany) {
             int at = 0;
             while (here.get(at).equals(there.get(at))) at++;
@@ -179,10 +180,6 @@ final class ClusterBootstrap {
     private String entries(List<String> urls) {
         return setup.attributes().name() + "="
                 + String.join("," + setup.attributes().name() + "=", urls);
-    }
-
-    private static String quoted(List<String> urls) {
-        return "[\"" + String.join("\" \"", urls) + "\"]";
     }
 
     /** The peer URLs of all other members, sorted. */

@@ -12,7 +12,6 @@ import java.security.SignatureException;
 import java.security.spec.AlgorithmParameterSpec;
 import java.security.spec.MGF1ParameterSpec;
 import java.security.spec.PSSParameterSpec;
-import java.util.Map;
 import java.util.Set;
 import javax.crypto.Mac;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +26,6 @@ public final class JwtKey {
     public static final Set<String> ALGORITHMS = Set.of(
             "HS256", "HS384", "HS512", "RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512",
             "EdDSA");
-
-    private static final Map<String, Integer> PSS_SALT_BYTES = Map.of("256", 32, "384", 48, "512", 64);
 
     private final String algorithm;
     private final @Nullable Key signing;
@@ -113,7 +110,7 @@ public final class JwtKey {
             case "Ed" -> Signature.getInstance("Ed25519");
             default -> {
                 Signature signature = Signature.getInstance("RSASSA-PSS");
-                int salt = PSS_SALT_BYTES.getOrDefault(bits(), 0);
+                int salt = Integer.parseInt(bits()) / Byte.SIZE;
                 String digest = "SHA-" + bits();
                 AlgorithmParameterSpec spec =
                         new PSSParameterSpec(digest, "MGF1", new MGF1ParameterSpec(digest), salt, 1);

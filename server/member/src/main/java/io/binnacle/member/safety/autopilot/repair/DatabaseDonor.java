@@ -2,6 +2,7 @@ package io.binnacle.member.safety.autopilot.repair;
 
 import io.binnacle.backend.Checkpoint;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Crc32c;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Offload;
 import io.binnacle.member.replication.cluster.PeerCalls;
@@ -27,7 +28,6 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,9 +118,7 @@ final class DatabaseDonor implements Agent {
 
     /** Hashes leave out leases, users and members, so each part has a checksum. */
     static String checksum(Bytes part) {
-        CRC32C crc = new CRC32C();
-        crc.update(part.asByteBuffer());
-        return Long.toString(crc.getValue());
+        return Integer.toUnsignedString(Crc32c.update(0, part));
     }
 
     void addTo(HttpRoutes.Builder routes, PeerGuard guard) {
