@@ -80,7 +80,7 @@ public final class StepChecks {
 
     /** Whether a member's core, its state in memory and its database all stand at this entry. */
     private static boolean rests(LocalMember member, long index) {
-        return member.raft().applied() == index
+        return member.consensus().raft().applied() == index
                 && member.raft().committed() == index
                 && member.raft().snapshotStage() == SnapshotStage.INSTALLED
                 && member.health().isReady()

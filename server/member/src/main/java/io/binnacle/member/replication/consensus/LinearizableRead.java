@@ -18,17 +18,15 @@ public interface LinearizableRead {
     void refused(Refusal why);
 
     /** A reader with a function for each outcome. */
-    static LinearizableRead of(Runnable ready, Consumer<Refusal> refused) {
-        return new LinearizableRead() {
-            @Override
-            public void ready() {
-                ready.run();
-            }
+    record Callbacks(boolean readsState, Runnable onReady, Consumer<Refusal> onRefusal) implements LinearizableRead {
+        @Override
+        public void ready() {
+            onReady.run();
+        }
 
-            @Override
-            public void refused(Refusal why) {
-                refused.accept(why);
-            }
-        };
+        @Override
+        public void refused(Refusal why) {
+            onRefusal.accept(why);
+        }
     }
 }

@@ -108,6 +108,7 @@ final class Pace {
             asking = false;
         };
         // A refused read is retried on the next tick.
-        reads.add(LinearizableRead.of(confirmed, why -> asking = false), clock.nanoTime() + electionTicks * tickNanos);
+        var read = new LinearizableRead.Callbacks(/* readsState= */ true, confirmed, why -> asking = false);
+        reads.add(read, clock.nanoTime() + electionTicks * tickNanos);
     }
 }

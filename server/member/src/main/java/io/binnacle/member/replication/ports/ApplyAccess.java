@@ -7,19 +7,7 @@ import io.binnacle.member.state.commands.EntryObserver;
 import io.binnacle.member.state.slowrequests.SlowRequests;
 
 /** Lets other threads wait for the apply loop or run tasks on it. Thread-safe unless noted otherwise. */
-public final class ApplyAccess {
-
-    private final MemberParts parts;
-    private final ApplyLoop apply;
-    private final Waker waker;
-    private final long timeoutNanos;
-
-    ApplyAccess(MemberParts parts, Waker waker, long timeoutNanos) {
-        this.parts = parts;
-        this.apply = parts.apply();
-        this.waker = waker;
-        this.timeoutNanos = timeoutNanos;
-    }
+public record ApplyAccess(MemberParts parts, ApplyLoop apply, Waker waker, long timeoutNanos) {
 
     /**
      * Runs a task on the apply agent and publishes its changes. Returns false, without running the task, if the queue

@@ -45,12 +45,14 @@ public final class LocalMember {
 
         this.waker = waker;
         this.parts = assembly.parts(this);
+        long timeoutNanos = setup.timing().requestTimeoutNanos();
+        RequestIds ids = new RequestIds(id, clock().wallMillis());
         this.proposals = new Proposals(
-                parts.consensus(), new RequestIds(id, parts.clock().wallMillis()), parts.clock(), waker, setup);
+                consensus(), ids, clock(), waker, timeoutNanos, setup.apply().favoursRevocations());
         this.publication = new Publication(this);
         this.agents = new MemberAgents(parts, publication, waker);
-        this.raft = new RaftControl(parts, proposals, waker, setup.timing().requestTimeoutNanos());
-        this.applying = new ApplyAccess(parts, waker, setup.timing().requestTimeoutNanos());
+        this.raft = new RaftControl(consensus(), proposals, parts.transport(), waker, clock(), timeoutNanos);
+        this.applying = new ApplyAccess(parts, parts.apply(), waker, timeoutNanos);
         this.database = new MemberDatabase(
                 parts, setup.storage().dataDir().resolve(DataLayout.DATABASE), applying, proposals, id);
     }

@@ -6,17 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A member's agents, for the code that gives them threads. */
-public final class MemberAgents {
-
-    private final MemberParts parts;
-    private final Agent publication;
-    private final Waker waker;
-
-    MemberAgents(MemberParts parts, Agent publication, Waker waker) {
-        this.parts = parts;
-        this.publication = publication;
-        this.waker = waker;
-    }
+public record MemberAgents(MemberParts parts, Agent publication, Waker waker) {
 
     /** The agents of {@code MemberThread.CORE}, in the order of their turns. */
     public List<Agent> core() {

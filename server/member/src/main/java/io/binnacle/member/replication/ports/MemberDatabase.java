@@ -22,10 +22,12 @@ import io.binnacle.mvcc.HashSlice;
 import io.binnacle.mvcc.MvccStore;
 import io.binnacle.mvcc.MvccView;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Operations on a member's database as a whole: hashes, checkpoints, size and format. Thread-safe. */
@@ -82,6 +84,15 @@ public final class MemberDatabase {
         throw new MemberClosed();
     }
 
+    private <T extends @Nullable Object> T read(Function<MvccView, T> reading) {
+        MvccView view = hold().kv();
+        try {
+            return reading.apply(view);
+        } finally {
+            view.release();
+        }
+    }
+
     public IndexRoom indexRoom() {
         return parts.install().room();
     }
@@ -101,13 +112,7 @@ public final class MemberDatabase {
 
     /** The storage version in the latest published state. As in etcd, {@code 3.5.0} if none is recorded. */
     public SemVer storageVersion() {
-        Published now = hold();
-        try {
-            SemVer version = StorageVersion.of(now.kv().backend());
-            return version == null ? new SemVer(3, 5, 0) : version;
-        } finally {
-            now.kv().release();
-        }
+        return read(view -> Objects.requireNonNullElse(StorageVersion.of(view.backend()), new SemVer(3, 5, 0)));
     }
 
     /**
@@ -121,11 +126,9 @@ public final class MemberDatabase {
     /** Cancellable variant: polls {@code wanted} every few milliseconds and returns null once it is false. */
     public @Nullable HashAnswer hash(long revision, BooleanSupplier wanted) {
         long began = parts.clock().nanoTime();
-        Published now = hold();
         try {
-            return store().hash(now.kv(), revision, pausing(wanted));
+            return read(view -> store().hash(view, revision, pausing(wanted)));
         } finally {
-            now.kv().release();
             parts.counts().keyHashes.observeNanos(parts.clock().nanoTime() - began);
         }
     }
@@ -135,16 +138,12 @@ public final class MemberDatabase {
      * future, the hash and its revision are 0.
      */
     public HashAnswer.@Nullable Hash rehash(long revision, BooleanSupplier wanted) {
-        Published now = hold();
-        try {
-            HashAnswer answer = MvccStore.rehash(now.kv(), revision, pausing(wanted));
+        return read(view -> {
+            HashAnswer answer = MvccStore.rehash(view, revision, pausing(wanted));
             return answer instanceof HashAnswer.Refused
-                    ? new HashAnswer.Hash(
-                            0, 0, now.kv().compactRevision(), now.kv().revision())
+                    ? new HashAnswer.Hash(0, 0, view.compactRevision(), view.revision())
                     : (HashAnswer.Hash) answer;
-        } finally {
-            now.kv().release();
-        }
+        });
     }
 
     /** Reads and hashes all keys of a view that the caller holds. */
@@ -154,14 +153,9 @@ public final class MemberDatabase {
 
     /** Hashes a slice of the keys, which may wait for the disk. Null if a compaction must get further first. */
     public @Nullable HashSlice hashSlice(long revision, long from) {
-        Published now = hold();
-        try {
-            return store().hashSlice(now.kv(), revision, from, () -> {
-                if (now.kv().backend().isCold()) LockSupport.parkNanos(SLICE_PAUSE_NANOS);
-            });
-        } finally {
-            now.kv().release();
-        }
+        return read(view -> store().hashSlice(view, revision, from, () -> {
+            if (view.backend().isCold()) LockSupport.parkNanos(SLICE_PAUSE_NANOS);
+        }));
     }
 
     private static BooleanSupplier pausing(BooleanSupplier wanted) {

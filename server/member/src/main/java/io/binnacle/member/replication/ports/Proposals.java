@@ -14,27 +14,11 @@ import io.binnacle.member.state.commands.Completion;
 import io.binnacle.member.state.commands.Identity;
 import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.member.state.commands.Refusal;
-import io.binnacle.member.state.config.MemberSetup;
 import org.jspecify.annotations.Nullable;
 
 /** Submits proposals to the Raft log on behalf of all other modules. Thread-safe. */
-public final class Proposals {
-
-    private final Consensus consensus;
-    private final RequestIds ids;
-    private final Clock clock;
-    private final Waker waker;
-    private final long timeoutNanos;
-    private final boolean revocationsFavoured;
-
-    Proposals(Consensus consensus, RequestIds ids, Clock clock, Waker waker, MemberSetup setup) {
-        this.consensus = consensus;
-        this.ids = ids;
-        this.clock = clock;
-        this.waker = waker;
-        this.timeoutNanos = setup.timing().requestTimeoutNanos();
-        this.revocationsFavoured = setup.apply().favoursRevocations();
-    }
+public record Proposals(
+        Consensus consensus, RequestIds ids, Clock clock, Waker waker, long timeoutNanos, boolean revocationsFavoured) {
 
     public long nextId() {
         return ids.next();

@@ -32,23 +32,8 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Leadership, membership changes and the state of the other members, as seen by Raft. Thread-safe. */
-public final class RaftControl {
-
-    private final Consensus consensus;
-    private final Proposals proposals;
-    private final Transport transport;
-    private final Waker waker;
-    private final Clock clock;
-    private final long timeoutNanos;
-
-    RaftControl(MemberParts parts, Proposals proposals, Waker waker, long timeoutNanos) {
-        this.consensus = parts.consensus();
-        this.proposals = proposals;
-        this.transport = parts.transport();
-        this.waker = waker;
-        this.clock = parts.clock();
-        this.timeoutNanos = timeoutNanos;
-    }
+public record RaftControl(
+        Consensus consensus, Proposals proposals, Transport transport, Waker waker, Clock clock, long timeoutNanos) {
 
     /** Has the consensus agent run a task. Returns false if its inbox is full or it has stopped. */
     private boolean submit(Runnable task) {
@@ -96,7 +81,7 @@ public final class RaftControl {
 
     /** The same, with a function for each outcome. */
     public void readBarrier(Runnable ready, Consumer<Refusal> refused) {
-        readBarrier(LinearizableRead.of(ready, refused));
+        readBarrier(new LinearizableRead.Callbacks(/* readsState= */ true, ready, refused));
     }
 
     /**
@@ -104,23 +89,11 @@ public final class RaftControl {
      * the reads, but does not wait for apply. Calls back on this thread or an agent's.
      */
     public void confirmLeader(long term, Consumer<Boolean> then) {
-        joinRound(new LinearizableRead() {
-            @Override
-            public boolean readsState() {
-                return false;
-            }
-
-            @Override
-            public void ready() {
-                Leadership now = leadership(); // a deposed leader has asked its successor
-                then.accept(now.local() && now.term() == term);
-            }
-
-            @Override
-            public void refused(Refusal why) {
-                then.accept(false);
-            }
-        });
+        Runnable confirmed = () -> {
+            Leadership now = leadership(); // a deposed leader has asked its successor
+            then.accept(now.local() && now.term() == term);
+        };
+        joinRound(new LinearizableRead.Callbacks(/* readsState= */ false, confirmed, why -> then.accept(false)));
     }
 
     /** Whether this member, as the leader, has logged a revocation of this lease that it may not have applied yet. */
@@ -184,11 +157,6 @@ public final class RaftControl {
     /** The voters and learners that the core counts. Use only on the core thread. */
     public ConfState confState() {
         return consensus.raft().confState();
-    }
-
-    /** The last entry whose changes the core has put into effect. Use only on the core thread. */
-    public long applied() {
-        return consensus.raft().applied();
     }
 
     /** Whether this member leads, and another voter has stored more of the log. Use only on the core thread. */
