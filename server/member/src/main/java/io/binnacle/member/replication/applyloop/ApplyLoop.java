@@ -117,7 +117,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
     private Published capture() {
         Published state = machine.capture();
         // A received database brings about as many leases again, which its reading does not report.
-        install.held(state.kv().index().heapBytes() + 2 * state.leases().heapBytes());
+        install.room().held(state.kv().index().heapBytes() + 2 * state.leases().heapBytes());
         return state;
     }
 

@@ -49,7 +49,7 @@ public final class Replies {
 
     /** Records the outcome of a request that took {@code nanos} to apply. */
     void applied(RaftRequest request, @Nullable Proposal waiting, Applier.Applied applied, long nanos) {
-        ends.applied(request, applied.outcome(), nanos);
+        ends.slow().applied(request, applied.outcome(), nanos);
         if (waiting == null) return;
         PendingReply answer = new PendingReply(waiting, request.kind(), applied.outcome());
         CompactionJob physical = applied.physical();

@@ -2,7 +2,6 @@ package io.binnacle.member.replication.applyloop;
 
 import io.binnacle.api.kv.RaftRequest;
 import io.binnacle.member.state.commands.MemberCounts;
-import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.member.state.slowrequests.SlowRequests;
 
 /**
@@ -11,10 +10,6 @@ import io.binnacle.member.state.slowrequests.SlowRequests;
  * @param timeoutNanos the time from a proposal's start to its deadline
  */
 public record RequestEnds(MemberCounts counts, SlowRequests slow, long timeoutNanos) {
-
-    void applied(RaftRequest request, Outcome outcome, long nanos) {
-        slow.applied(request, outcome, nanos);
-    }
 
     void answered(Proposal proposal, RaftRequest.Kind kind, long nowNanos) {
         if (proposal.deadlineNanos() == Proposal.PATIENT) return;

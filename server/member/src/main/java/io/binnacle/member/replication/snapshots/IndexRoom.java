@@ -21,7 +21,7 @@ public final class IndexRoom {
     }
 
     /** Records what the member's own state takes. */
-    void held(long bytes) {
+    public void held(long bytes) {
         heldBytes = bytes;
     }
 

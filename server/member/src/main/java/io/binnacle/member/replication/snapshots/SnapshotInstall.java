@@ -90,11 +90,6 @@ public final class SnapshotInstall {
         early.reached(index);
     }
 
-    /** Records the heap that the member's present state takes. */
-    public void held(long bytes) {
-        room.held(bytes);
-    }
-
     /** Starts installing the database of a stored snapshot. */
     public void begin(Message batch) {
         underWay = true;
