@@ -1,7 +1,6 @@
 package io.binnacle.member.replication.applyloop;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.HeapShares;
 import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.member.state.commands.Refusal;
 import java.util.ArrayDeque;
@@ -18,12 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PendingCalls {
 
-    /**
-     * Maximum entry data in flight; the calls hold as much again in their requests. A single entry is allowed
-     * regardless of size.
-     */
-    private static final long BYTES_MAX = HeapShares.PROCESS.proposalBytes();
-
     /** Holds an id rather than the call, so that a stuck call does not keep later, completed calls in memory. */
     private record Due(long id, long deadlineNanos) {}
 
@@ -37,12 +30,11 @@ public final class PendingCalls {
     private final AtomicLong bytes = new AtomicLong();
     private final long bytesMax;
 
-    /** Limits the entries in flight to their share of the heap. */
-    public PendingCalls() {
-        this(BYTES_MAX);
-    }
-
-    PendingCalls(long bytesMax) {
+    /**
+     * Takes the most entry data in flight; the calls hold as much again in their requests. A single entry is allowed
+     * regardless of size.
+     */
+    public PendingCalls(long bytesMax) {
         this.bytesMax = bytesMax;
     }
 

@@ -4,6 +4,7 @@ import io.binnacle.api.raftpb.Entry;
 import io.binnacle.api.raftpb.HardState;
 import io.binnacle.backend.Backend;
 import io.binnacle.base.Check;
+import io.binnacle.base.HeapShares;
 import io.binnacle.io.Agent;
 import io.binnacle.io.AgentGroup;
 import io.binnacle.io.Clock;
@@ -15,6 +16,7 @@ import io.binnacle.member.replication.applyloop.Replies;
 import io.binnacle.member.replication.applyloop.RequestEnds;
 import io.binnacle.member.replication.applyloop.StateMachine;
 import io.binnacle.member.replication.consensus.Consensus;
+import io.binnacle.member.replication.consensus.ConsensusContext;
 import io.binnacle.member.replication.consensus.MessageFilter;
 import io.binnacle.member.replication.consensus.PeerInbox;
 import io.binnacle.member.replication.consensus.Peers;
@@ -72,7 +74,7 @@ public final class MemberAssembly {
     private final MemberCounts counts;
     private final MemberListener listener;
     private final Supplier<MessageFilter.Policy> policy;
-    private final PendingCalls pending = new PendingCalls();
+    private final PendingCalls pending = new PendingCalls(HeapShares.PROCESS.proposalBytes());
     private final Quota quota;
     private final SlowReceivers receivers;
     private final Autopilot autopilot;
@@ -159,17 +161,8 @@ public final class MemberAssembly {
         ApplyLoop apply =
                 new ApplyLoop(backend, replica, from, rules, install, replies, snapshots, links, listener, clock);
 
-        RaftNode raft = raftNode(memory, from.index());
-        PeerInbox fromPeers = new PeerInbox(
-                log.memberId(),
-                world.limits(),
-                id -> apply.published().membership().removed().contains(id),
-                world.coreWaker(),
-                selfRemoval::refused,
-                install,
-                new StandbyGate(clock, member::isStandby));
-        Transport transport = world.transports().open(log.memberId(), log.clusterId(), fromPeers);
-        Consensus consensus = consensus(raft, memory, handoff, apply, fromPeers, transport, ends, health);
+        ConsensusContext context = context(member, raftNode(memory, from.index()), apply, install, ends, health);
+        Consensus consensus = new Consensus(context, memory, handoff, receivers, autopilot, policy);
         // a bootstrapping member must first apply its own addition
         if (!log.founded()) consensus.execute(consensus.filter()::campaignIfAlone);
         Agent compactor = new ReplicaCompactor(apply, clock, world.coreWaker());
@@ -185,8 +178,8 @@ public final class MemberAssembly {
                 logWriter,
                 handoff,
                 consensus,
-                transport,
-                fromPeers.gate(),
+                context.transport(),
+                context.inbox().gate(),
                 receivers,
                 selfRemoval,
                 compactor,
@@ -244,35 +237,25 @@ public final class MemberAssembly {
         return raft;
     }
 
-    private Consensus consensus(
+    private ConsensusContext context(
+            LocalMember member,
             RaftNode raft,
-            MemoryStorage memory,
-            LogHandoff handoff,
             ApplyLoop apply,
-            PeerInbox fromPeers,
-            Transport transport,
+            SnapshotInstall install,
             RequestEnds ends,
             Health health) {
+        PeerInbox inbox = new PeerInbox(
+                log.memberId(),
+                world.limits(),
+                id -> apply.published().membership().removed().contains(id),
+                world.coreWaker(),
+                selfRemoval::refused,
+                install,
+                new StandbyGate(clock, member::isStandby));
+        Transport transport = world.transports().open(log.memberId(), log.clusterId(), inbox);
         Peers peers = new Peers(
                 log.memberId(), transport, knownMembers(apply.published().membership()));
-        return new Consensus(
-                raft,
-                memory,
-                handoff,
-                apply,
-                pending,
-                fromPeers,
-                peers,
-                transport,
-                receivers,
-                clock,
-                world.coreWaker(),
-                setup,
-                ends,
-                autopilot,
-                health,
-                world.limits(),
-                policy);
+        return new ConsensusContext(raft, apply, pending, inbox, peers, transport, ends, health, setup, world);
     }
 
     private List<Member> knownMembers(Membership.State stored) {

@@ -3,11 +3,9 @@ package io.binnacle.member.replication.consensus;
 import io.binnacle.base.Check;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
-import io.binnacle.io.Waker;
 import io.binnacle.member.replication.applyloop.ApplyLoop;
 import io.binnacle.member.replication.applyloop.PendingCalls;
 import io.binnacle.member.replication.applyloop.Proposal;
-import io.binnacle.member.replication.applyloop.RequestEnds;
 import io.binnacle.member.replication.raftlog.ChangeCommits;
 import io.binnacle.member.replication.raftlog.KeptLog;
 import io.binnacle.member.replication.raftlog.LogFetches;
@@ -18,7 +16,6 @@ import io.binnacle.member.replication.world.MemberLimits;
 import io.binnacle.member.state.actions.Autopilot;
 import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.member.state.config.MemberSetup;
-import io.binnacle.member.state.health.Health;
 import io.binnacle.member.state.health.Reopening;
 import io.binnacle.raft.MemoryStorage;
 import io.binnacle.raft.Message;
@@ -95,62 +92,44 @@ public final class Consensus implements Agent {
     private record AppliedBatch(Message batch, List<ConfChange> changes, Runnable then) {}
 
     public Consensus(
-            RaftNode raft,
+            ConsensusContext context,
             MemoryStorage log,
             LogHandoff handoff,
-            ApplyLoop apply,
-            PendingCalls pending,
-            PeerInbox fromPeers,
-            Peers peers,
-            Transport transport,
             SlowReceivers receivers,
-            Clock clock,
-            Waker waker,
-            MemberSetup setup,
-            RequestEnds ends,
             Autopilot autopilot,
-            Health health,
-            MemberLimits limits,
             Supplier<MessageFilter.Policy> policy) {
-        this.raft = raft;
+        MemberSetup setup = context.setup();
+        MemberLimits limits = context.world().limits();
+        this.raft = context.raft();
+        this.clock = context.world().clock();
         this.log = log;
         this.handoff = handoff;
         this.appends = new PendingAppends(handoff.writer(), limits);
-        this.slowLeader = new SlowLeader(raft, clock, setup.timing(), ends.counts(), autopilot, apply::published);
-        this.apply = apply;
-        this.pending = pending;
-        var window = new ForwardWindow(pending, peers, clock, limits, setup.timing());
-        this.proposals = new ProposalQueue(raft, pending, transport, window, clock, setup.timing(), limits, ends);
+        this.slowLeader = new SlowLeader(context, autopilot);
+        this.apply = context.apply();
+        this.pending = context.pending();
+        this.proposals = new ProposalQueue(context);
         this.reads = new ReadBarriers(
-                raft, clock, ends.counts(), setup.timing().requestTimeoutNanos(), 2 * limits.waitingCalls());
-        this.heartbeats = new HeartbeatWatch(clock, setup.timing().tickNanos(), ends.counts());
-        this.fromPeers = fromPeers;
-        this.filter = new MessageFilter(
-                raft,
-                fromPeers,
-                peers,
-                waker,
-                log.firstIndex() > 1,
-                setup.timing().preVote(),
-                health,
-                policy);
-        this.peers = peers;
-        this.transport = transport;
+                raft, clock, context.ends().counts(), setup.timing().requestTimeoutNanos(), 2 * limits.waitingCalls());
+        this.heartbeats = new HeartbeatWatch(
+                clock, setup.timing().tickNanos(), context.ends().counts());
+        this.fromPeers = context.inbox();
+        this.filter = new MessageFilter(context, log.firstIndex() > 1, policy);
+        this.peers = context.peers();
+        this.transport = context.transport();
         this.kept = new KeptLog(raft, log, clock, setup.log(), limits.catchupBytes());
         this.fetches = new LogFetches(raft, log, handoff.writer(), kept);
-        this.transfers =
-                new SnapshotTransfers(raft, apply, transport, receivers, clock, waker, ends.counts(), kept, health);
+        this.transfers = new SnapshotTransfers(context, receivers, kept);
         this.outbound = new Outbound(raft.id(), transport, transfers, heartbeats, fromPeers.gate());
         this.changeCommits = new ChangeCommits(raft.committed(), raft.lastIndex());
         this.leader = new LeaderView(raft.id(), clock, setup.timing().electionNanos());
-        this.departure = new Departure(raft, transport, peers, fromPeers, reads, clock, setup.timing());
-        this.clock = clock;
+        this.departure = new Departure(context, reads);
         this.pace = new Pace(clock, setup.timing(), raft.id());
         this.timeoutNanos = setup.timing().requestTimeoutNanos();
         this.applyLagMax = limits.applyLag();
         this.turnMessages = limits.turnMessages();
         this.turnProposals = 4 * turnMessages;
-        this.standsIn = health.standsIn();
+        this.standsIn = context.health().standsIn();
         this.committed = raft.committed();
         publishLeadership();
     }

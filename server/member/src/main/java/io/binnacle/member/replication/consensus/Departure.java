@@ -56,21 +56,14 @@ public final class Departure {
     /** Null until the member is told to stop. */
     private @Nullable Stop stop;
 
-    Departure(
-            RaftNode raft,
-            Transport transport,
-            Peers peers,
-            PeerInbox inbox,
-            ReadBarriers reads,
-            Clock clock,
-            MemberSetup.Timing timing) {
-        this.raft = raft;
-        this.transport = transport;
-        this.peers = peers;
-        this.inbox = inbox;
+    Departure(ConsensusContext context, ReadBarriers reads) {
+        this.raft = context.raft();
+        this.transport = context.transport();
+        this.peers = context.peers();
+        this.inbox = context.inbox();
         this.reads = reads;
-        this.clock = clock;
-        this.timing = timing;
+        this.clock = context.world().clock();
+        this.timing = context.setup().timing();
         this.lingerEndNanos = clock.nanoTime();
     }
 

@@ -2,8 +2,6 @@ package io.binnacle.member.replication.consensus;
 
 import io.binnacle.io.Clock;
 import io.binnacle.member.replication.applyloop.PendingCalls;
-import io.binnacle.member.replication.world.MemberLimits;
-import io.binnacle.member.state.config.MemberSetup;
 import java.util.ArrayDeque;
 
 /**
@@ -31,12 +29,12 @@ final class ForwardWindow {
     private long sentNanos;
 
     /** Assumes that the leader has the same limits as this member. */
-    ForwardWindow(PendingCalls pending, Peers peers, Clock clock, MemberLimits limits, MemberSetup.Timing timing) {
-        this.pending = pending;
-        this.peers = peers;
-        this.clock = clock;
-        this.inboxBytes = limits.forwardedBytes();
-        this.electionNanos = timing.electionNanos();
+    ForwardWindow(ConsensusContext context) {
+        this.pending = context.pending();
+        this.peers = context.peers();
+        this.clock = context.world().clock();
+        this.inboxBytes = context.world().limits().forwardedBytes();
+        this.electionNanos = context.setup().timing().electionNanos();
     }
 
     /** The entry data that the next message may carry. An empty window takes the first entry, however large. */

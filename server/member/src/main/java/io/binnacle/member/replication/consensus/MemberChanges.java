@@ -64,19 +64,13 @@ public final class MemberChanges {
     private Function<ConfChange, @Nullable Refusal> check = change -> null;
 
     /** {@code whyLost} gives the failure reason for a lost change from the time the core accepted it. */
-    MemberChanges(
-            RaftNode raft,
-            Transport transport,
-            PendingCalls pending,
-            RequestEnds ends,
-            long timeoutNanos,
-            LongFunction<Refusal> whyLost) {
-        this.raft = raft;
-        this.transport = transport;
+    MemberChanges(ConsensusContext context, LongFunction<Refusal> whyLost) {
+        this.raft = context.raft();
+        this.transport = context.transport();
+        this.pending = context.pending();
+        this.ends = context.ends();
+        this.timeoutNanos = context.setup().timing().requestTimeoutNanos();
         this.succession = new Succession(raft, transport, timeoutNanos);
-        this.pending = pending;
-        this.ends = ends;
-        this.timeoutNanos = timeoutNanos;
         this.whyLost = whyLost;
     }
 

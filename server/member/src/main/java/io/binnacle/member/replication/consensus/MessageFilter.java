@@ -80,22 +80,14 @@ public final class MessageFilter {
 
     private long lastIndexMax = Long.MAX_VALUE;
 
-    MessageFilter(
-            RaftNode raft,
-            PeerInbox inbox,
-            Peers peers,
-            Waker waker,
-            boolean hadSnapshot,
-            boolean preVote,
-            Health health,
-            Supplier<Policy> policy) {
-        this.health = health;
-        this.raft = raft;
-        this.inbox = inbox;
-        this.peers = peers;
-        this.waker = waker;
+    MessageFilter(ConsensusContext context, boolean hadSnapshot, Supplier<Policy> policy) {
+        this.health = context.health();
+        this.raft = context.raft();
+        this.inbox = context.inbox();
+        this.peers = context.peers();
+        this.waker = context.world().coreWaker();
         this.hadSnapshot = hadSnapshot;
-        this.preVote = preVote;
+        this.preVote = context.setup().timing().preVote();
         this.policy = policy;
     }
 

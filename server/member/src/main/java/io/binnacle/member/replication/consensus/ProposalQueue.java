@@ -6,10 +6,8 @@ import io.binnacle.member.replication.applyloop.PendingCalls;
 import io.binnacle.member.replication.applyloop.Proposal;
 import io.binnacle.member.replication.applyloop.RequestEnds;
 import io.binnacle.member.replication.transport.Transport;
-import io.binnacle.member.replication.world.MemberLimits;
 import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.member.state.commands.Refusal;
-import io.binnacle.member.state.config.MemberSetup;
 import io.binnacle.raft.ConfState;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.NodeId;
@@ -51,26 +49,18 @@ final class ProposalQueue {
 
     private long electedNanos = Long.MIN_VALUE;
 
-    ProposalQueue(
-            RaftNode raft,
-            PendingCalls pending,
-            Transport transport,
-            ForwardWindow window,
-            Clock clock,
-            MemberSetup.Timing timing,
-            MemberLimits limits,
-            RequestEnds ends) {
-        this.forwardBytesMax = Math.max(1, limits.raft().messageBytesMax());
-        this.waitingMax = limits.waitingCalls();
-        this.raft = raft;
-        this.pending = pending;
-        this.transport = transport;
-        this.window = window;
-        this.clock = clock;
-        this.ends = ends;
-        this.timeoutNanos = timing.requestTimeoutNanos();
-        this.electionNanos = timing.electionNanos();
-        this.changes = new MemberChanges(raft, transport, pending, ends, timeoutNanos, this::timeout);
+    ProposalQueue(ConsensusContext context) {
+        this.forwardBytesMax = Math.max(1, context.world().limits().raft().messageBytesMax());
+        this.waitingMax = context.world().limits().waitingCalls();
+        this.raft = context.raft();
+        this.pending = context.pending();
+        this.transport = context.transport();
+        this.window = new ForwardWindow(context);
+        this.clock = context.world().clock();
+        this.ends = context.ends();
+        this.timeoutNanos = context.setup().timing().requestTimeoutNanos();
+        this.electionNanos = context.setup().timing().electionNanos();
+        this.changes = new MemberChanges(context, this::timeout);
     }
 
     void add(Proposal proposal) {

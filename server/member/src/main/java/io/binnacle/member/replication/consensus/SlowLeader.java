@@ -7,7 +7,6 @@ import io.binnacle.member.state.actions.Action;
 import io.binnacle.member.state.actions.Autopilot;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.commands.MemberCounts;
-import io.binnacle.member.state.config.MemberSetup;
 import io.binnacle.raft.NodeId;
 import io.binnacle.raft.Role;
 import io.binnacle.raft.core.RaftNode;
@@ -70,19 +69,13 @@ final class SlowLeader {
     /** How long the quorum of others took; negative until it has the entry. */
     private long othersNanos;
 
-    SlowLeader(
-            RaftNode raft,
-            Clock clock,
-            MemberSetup.Timing timing,
-            MemberCounts counts,
-            Autopilot autopilot,
-            Supplier<Published> state) {
-        this.state = state;
-        this.raft = raft;
-        this.clock = clock;
-        this.counts = counts;
+    SlowLeader(ConsensusContext context, Autopilot autopilot) {
+        this.state = context.apply()::published;
+        this.raft = context.raft();
+        this.clock = context.world().clock();
+        this.counts = context.ends().counts();
         this.autopilot = autopilot;
-        this.electionNanos = timing.electionNanos();
+        this.electionNanos = context.setup().timing().electionNanos();
         this.restUntilNanos = clock.nanoTime();
     }
 

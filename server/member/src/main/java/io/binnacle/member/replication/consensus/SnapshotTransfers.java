@@ -53,24 +53,15 @@ final class SnapshotTransfers {
     /** The core's term, for the threads that read a database. */
     private volatile long term;
 
-    SnapshotTransfers(
-            RaftNode raft,
-            ApplyLoop apply,
-            Transport transport,
-            SlowReceivers receivers,
-            Clock clock,
-            Waker waker,
-            MemberCounts counts,
-            KeptLog kept,
-            Health health) {
-        this.health = health;
-        this.counts = counts;
-        this.raft = raft;
-        this.apply = apply;
-        this.transport = transport;
+    SnapshotTransfers(ConsensusContext context, SlowReceivers receivers, KeptLog kept) {
+        this.health = context.health();
+        this.counts = context.ends().counts();
+        this.raft = context.raft();
+        this.apply = context.apply();
+        this.transport = context.transport();
         this.receivers = receivers;
-        this.clock = clock;
-        this.waker = waker;
+        this.clock = context.world().clock();
+        this.waker = context.world().coreWaker();
         this.kept = kept;
     }
 

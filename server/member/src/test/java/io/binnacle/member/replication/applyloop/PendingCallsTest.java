@@ -3,6 +3,7 @@ package io.binnacle.member.replication.applyloop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.HeapShares;
 import io.binnacle.member.replication.consensus.Leadership;
 import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.member.state.commands.Refusal;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Each pending call is completed exactly once, by whichever caller removes it first. */
 class PendingCallsTest {
 
-    private final PendingCalls pending = new PendingCalls();
+    private final PendingCalls pending = new PendingCalls(HeapShares.PROCESS.proposalBytes());
     private final List<String> answered = new ArrayList<>();
 
     @Test
