@@ -10,19 +10,70 @@ import java.util.Map;
  * settings forbid the server from using one. Pure functions.
  */
 final class HeaderFields {
-    private static final int TABLE_SIZE = 61;
-    /** The entries of the static table that a gRPC client reads, by index. A value, if any, follows its name. */
-    private static final Map<Integer, String> TABLE = Map.of(
-            8, ":status 200",
-            9, ":status 204",
-            10, ":status 206",
-            11, ":status 304",
-            12, ":status 400",
-            13, ":status 404",
-            14, ":status 500",
-            31, "content-type");
-    /** In place of the names of the other entries. */
-    private static final String UNREAD = "";
+    /** The static table, starting at index 1. An entry's value, if any, follows its name. */
+    private static final String[] TABLE = {
+        ":authority",
+        ":method GET",
+        ":method POST",
+        ":path /",
+        ":path /index.html",
+        ":scheme http",
+        ":scheme https",
+        ":status 200",
+        ":status 204",
+        ":status 206",
+        ":status 304",
+        ":status 400",
+        ":status 404",
+        ":status 500",
+        "accept-charset",
+        "accept-encoding gzip, deflate",
+        "accept-language",
+        "accept-ranges",
+        "accept",
+        "access-control-allow-origin",
+        "age",
+        "allow",
+        "authorization",
+        "cache-control",
+        "content-disposition",
+        "content-encoding",
+        "content-language",
+        "content-length",
+        "content-location",
+        "content-range",
+        "content-type",
+        "cookie",
+        "date",
+        "etag",
+        "expect",
+        "expires",
+        "from",
+        "host",
+        "if-match",
+        "if-modified-since",
+        "if-none-match",
+        "if-range",
+        "if-unmodified-since",
+        "last-modified",
+        "link",
+        "location",
+        "max-forwards",
+        "proxy-authenticate",
+        "proxy-authorization",
+        "range",
+        "referer",
+        "refresh",
+        "retry-after",
+        "server",
+        "set-cookie",
+        "strict-transport-security",
+        "transfer-encoding",
+        "user-agent",
+        "vary",
+        "via",
+        "www-authenticate",
+    };
 
     private static final int HUFFMAN = 0x80;
     private static final int NUMBER_BYTES_MAX = 5;
@@ -54,12 +105,11 @@ final class HeaderFields {
         block.write(bytes, 0, bytes.length);
     }
 
-    /** Decodes a header block, less the other entries of the static table. If a name repeats, the last value wins. */
+    /** Decodes a header block. If a name repeats, the last value wins. */
     static Map<String, String> decode(byte[] block) throws Malformed {
         HeaderFields fields = new HeaderFields(block);
         Map<String, String> all = HashMap.newHashMap(8);
         while (fields.at < block.length) fields.field(all);
-        all.remove(UNREAD);
         return all;
     }
 
@@ -79,10 +129,10 @@ final class HeaderFields {
 
     /** The name and, if it has one, the value. */
     private static String[] entry(int index) throws Malformed {
-        if (index < 1 || index > TABLE_SIZE) {
-            throw new Malformed("header index " + index + " out of range for table size " + TABLE_SIZE);
+        if (index < 1 || index > TABLE.length) {
+            throw new Malformed("header index " + index + " out of range for table size " + TABLE.length);
         }
-        return TABLE.getOrDefault(index, UNREAD).split(" ", 2);
+        return TABLE[index - 1].split(" ", 2);
     }
 
     /** A number that begins in the low bits of the next byte. */

@@ -13,7 +13,6 @@ import io.netty.handler.codec.http2.Http2Headers;
 import java.io.ByteArrayOutputStream;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +38,6 @@ final class HeaderFieldsTest {
             ByteBuf out = Unpooled.buffer();
             encoder.encodeHeaders(1, headers, out);
             byte[] block = ByteBufUtil.getBytes(out);
-            fields.keySet().removeAll(Set.of("server", "date")); // in the static table, and passed over
 
             assertThat(HeaderFields.decode(block))
                     .as("seed %d, round %d", seed, round)
