@@ -1,7 +1,7 @@
 package io.binnacle.bolt;
 
-import java.nio.ByteBuffer;
 import io.binnacle.base.Bytes;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** A bulk copy of a leaf page, whose keys and values are slices of one array. */
@@ -19,10 +19,9 @@ final class LeafImage {
 
     /** Copies a page for good. Returns null for a page with overflow, which a kept key would hold on to. */
     static @Nullable LeafImage of(Page page) {
+        if (page.span != 1) return null;
         int length = page.memory.capacity() - page.base;
-        return page.span == 1
-                ? new LeafImage(page.id, page.copy(page.base, length).array(), length)
-                : null;
+        return new LeafImage(page.id, page.copy(page.base, length).array(), length);
     }
 
     /** Like {@link #of}, but shares the copy that a {@linkplain Pages#passing pass} has made, while that lasts. */
