@@ -32,7 +32,7 @@ final class DirectMemory {
         return Math.clamp((socketBytesMax - socketBytes.get()) / 16, PIECE_BYTES_MIN, PIECE_BYTES_MAX);
     }
 
-    /** Accounts for additional bytes pending in sockets because their clients have not read them yet. */
+    /** Accounts for additional bytes that sockets have been handed, and have not taken yet. */
     void inSockets(long more) {
         socketBytes.addAndGet(more);
     }

@@ -35,7 +35,7 @@ final class WriteGate extends ChannelDuplexHandler {
     private final CoalescingBufferQueue queue;
 
     private final ResponseBuffer output;
-    private long given; // bytes handed to the socket and possibly still pending
+    private long given; // bytes that the socket may not have taken; counted at once, as a turn may write to thousands
     private boolean slow; // the socket has a backlog and notifies us when drained
     private boolean watching;
 
@@ -81,8 +81,7 @@ final class WriteGate extends ChannelDuplexHandler {
         ByteBuf bytes = (ByteBuf) message;
         int length = bytes.readableBytes();
         if (!account.isClosing() && queue.isEmpty() && given + length <= memory.direct.pieceBytes()) {
-            given += length;
-            if (slow) memory.direct.inSockets(length);
+            countGiven(given + length);
             ctx.write(bytes, promise);
             return;
         }
@@ -102,11 +101,9 @@ final class WriteGate extends ChannelDuplexHandler {
     public void flush(ChannelHandlerContext ctx) {
         ctx.flush();
         while (!slow) {
-            long pending = pending();
-            if (pending > 0) {
+            countGiven(pending());
+            if (given > 0) {
                 slow = true;
-                given = pending;
-                memory.direct.inSockets(given);
                 watchSocket(ctx);
                 // An empty write completes once all earlier writes have. It bypasses TLS, which would turn it into a
                 // record.
@@ -116,10 +113,14 @@ final class WriteGate extends ChannelDuplexHandler {
                         .addListener((ChannelFutureListener) done -> taken(ctx, done.isSuccess()));
                 return;
             }
-            given = 0;
             if (!give(ctx)) return;
             ctx.flush();
         }
+    }
+
+    private void countGiven(long bytes) {
+        if (bytes != given) memory.direct.inSockets(bytes - given);
+        given = bytes;
     }
 
     /**
@@ -157,8 +158,7 @@ final class WriteGate extends ChannelDuplexHandler {
 
     /** Called when the socket has drained. */
     private void taken(ChannelHandlerContext ctx, boolean open) {
-        memory.direct.inSockets(-given);
-        given = 0;
+        countGiven(0);
         slow = false;
         if (open) account.progressed();
         if (open && give(ctx)) flush(ctx);
@@ -186,6 +186,7 @@ final class WriteGate extends ChannelDuplexHandler {
     }
 
     private void drop(ChannelHandlerContext ctx) {
+        countGiven(0);
         if (!queue.isEmpty()) queue.releaseAndFailAll(ctx, new ClosedChannelException());
     }
 }

@@ -130,6 +130,20 @@ class WriteGateTest {
     }
 
     @Test
+    void whatManySocketsAreHandedBeforeOneFlushStaysWithinTheShareAndIsFreedByTheirEnd() {
+        List<SlowChannel> channels = new ArrayList<>();
+        for (int at = 0; at < 100; at++) {
+            channels.add(new SlowChannel(memory));
+            channels.getLast().pipeline().write(Unpooled.wrappedBuffer(new byte[PIECE / 2]));
+        }
+        assertThat(channels.stream().mapToLong(SlowChannel::withSocket).sum()).isLessThanOrEqualTo(16 * PIECE);
+
+        channels.forEach(channel -> channel.pipeline().close());
+        channels.forEach(SlowChannel::runPendingTasks);
+        assertThat(memory.direct.pieceBytes()).isEqualTo(PIECE);
+    }
+
+    @Test
     void aBurstOfWritesThatDidNotAskStaysWithinTheOverdraftAndOneMessage() {
         int buffered = 0;
         for (int at = 0; at < 100; at++) {
