@@ -4,7 +4,7 @@ Beside an empty store it must found one, also if that store cannot be read at fi
 must not wait for the store. No counterpart in etcd.
 """
 
-# @Covers(seconds = 20, paths = {"initialize/FoundingCommand", "kubernetes/StatefulSet", "harness/pods"})
+# @Covers(seconds = 20, paths = {"initialize/FoundingCommand", "kubernetes/ApiServer", "harness/pods"})
 
 import shutil
 from pathlib import Path
