@@ -38,11 +38,14 @@ record AllOperations(Options options, List<Programs> programs, Path work, PrintS
         out.println("seed " + options.seed() + ": " + shape);
         OperationTable table =
                 new OperationTable(programs.stream().skip(1).map(Programs::name).toList());
+        List<Operation> wanted = Operation.all(shape).stream()
+                .filter(each -> options.only().matcher(each.name()).find())
+                .filter(programs.getFirst()::canRun)
+                .toList();
+        if (wanted.isEmpty()) throw new IOException("no operation matches " + options.only());
         for (int members : new int[] {1, 3}) {
-            List<Operation> chosen = Operation.all(shape).stream()
-                    .filter(each -> each.route().members() == members
-                            && options.only().matcher(each.name()).find())
-                    .filter(programs.getFirst()::canRun)
+            List<Operation> chosen = wanted.stream()
+                    .filter(each -> each.route().members() == members)
                     .toList();
             if (!chosen.isEmpty()) onSites(new ArrayList<>(), members, shape, chosen, table);
         }

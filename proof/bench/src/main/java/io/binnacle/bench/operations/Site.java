@@ -41,6 +41,7 @@ public final class Site implements AutoCloseable {
     private final List<MeasuredServer> members = new ArrayList<>();
     private @Nullable ProxyProcess proxy;
     private long createdRevision;
+    private int partialUpdates;
     boolean requiresLogins;
     /** The tools that have run once, and so are built and have their AOT caches. */
     final Set<String> trained = new HashSet<>();
@@ -61,21 +62,27 @@ public final class Site implements AutoCloseable {
         MeasuredServer first = members.getFirst();
         ServerState.call(first, Request.put(SMALL, shape.smallBytes()));
         ServerState.call(first, Request.put(LARGE, shape.largeBytes()));
-        Request put = Request.putObject(shape.prefix(), shape.objectBytes());
-        ClosedLoop.sweep(first, put, shape.keys());
+        ClosedLoop.sweep(first, Request.putObject(shape.prefix(), shape.objectBytes()), shape.keys());
         createdRevision = ServerState.revision(first);
         try (Client client = new Client(this, Route.GRPC)) {
-            update(client, put, shape);
+            update(client, shape, 0, 1);
             ClosedLoop.sweep(client.member, Request.get(shape.prefix(), false), shape.keys());
         }
     }
 
+    /** Updates every fifth object, and others each time, so that a compaction leaves holes all over the file. */
+    void updateSome(Client client, Shape shape) throws IOException, InterruptedException {
+        update(client, shape, partialUpdates++, 5);
+    }
+
     /** In transactions, since etcd reads all later revisions again for each 1,000 that it replays. */
-    private static void update(Client client, Request put, Shape shape) throws IOException, InterruptedException {
+    private static void update(Client client, Shape shape, int first, int stride)
+            throws IOException, InterruptedException {
+        Request put = Request.putObject(shape.prefix(), shape.objectBytes());
         TxnRequest.Builder txn = TxnRequest.newBuilder();
-        for (int key = 0; key < shape.keys(); key++) {
+        for (int key = first; key < shape.keys(); key += stride) {
             txn.addSuccessBuilder().setRequestPut(PutRequest.parseFrom(put.message(key)));
-            if (txn.getSuccessCount() < shape.txnOps() && key + 1 < shape.keys()) continue;
+            if (txn.getSuccessCount() < shape.txnOps() && key + stride < shape.keys()) continue;
             client.call(Method.TXN, txn);
             txn.clear();
         }

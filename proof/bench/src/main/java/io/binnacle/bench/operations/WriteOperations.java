@@ -28,8 +28,15 @@ final class WriteOperations {
 
     private WriteOperations() {}
 
-    static List<Operation> defragmentation() {
-        return simple("Defragment", client -> client.call(Request.ofNumbers(Method.DEFRAGMENT)), GRPC);
+    static List<Operation> defragmentation(Shape shape) {
+        return once(
+                "Defragment",
+                client -> {
+                    client.site.updateSome(client, shape);
+                    compaction(client).run();
+                    return () -> client.call(Request.ofNumbers(Method.DEFRAGMENT));
+                },
+                GRPC);
     }
 
     static List<Operation> of(Shape shape) {
@@ -38,7 +45,13 @@ final class WriteOperations {
         Request many = Request.putMany(WRITTEN, shape.txnOps(), shape.smallBytes(), 0);
         Request large = Request.put(WRITTEN, shape.largeBytes());
         return Operation.joined(List.of(
-                once("a compaction", client -> compaction(client, shape), GRPC),
+                once(
+                        "a compaction",
+                        client -> {
+                            putMany(client, WRITTEN, shape, 0);
+                            return compaction(client);
+                        },
+                        GRPC),
                 prepared(
                         "puts, saturated",
                         client -> client.saturates(small, shape.inFlight(), shape.keys()),
@@ -92,8 +105,7 @@ final class WriteOperations {
         return txns * shape.txnOps();
     }
 
-    private static Operation.Step compaction(Client client, Shape shape) throws IOException, InterruptedException {
-        putMany(client, WRITTEN, shape, 0);
+    private static Operation.Step compaction(Client client) throws IOException, InterruptedException {
         long revision = ServerState.revision(client.member);
         return () -> client.call(Method.COMPACT, Kv.compact(revision).setPhysical(true));
     }
