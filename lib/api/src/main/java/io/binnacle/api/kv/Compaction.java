@@ -1,8 +1,7 @@
 package io.binnacle.api.kv;
 
-import io.binnacle.api.wire.ProtoReader;
+import io.binnacle.api.wire.ProtoFields;
 import io.binnacle.api.wire.ProtoWriter;
-import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
 
 /**
@@ -13,22 +12,9 @@ import io.binnacle.base.Bytes;
  */
 public record Compaction(long revision, boolean physical) {
 
-    private static final int REVISION = 1 << 3 | Wire.VARINT;
-    private static final int PHYSICAL = 2 << 3 | Wire.VARINT;
-
     /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static Compaction decode(Bytes message) {
-        long revision = 0;
-        boolean physical = false;
-        ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0; ) {
-            switch (tag) {
-                case REVISION -> revision = reader.varint();
-                case PHYSICAL -> physical = reader.bool();
-                default -> reader.skip(tag);
-            }
-        }
-        return new Compaction(revision, physical);
+        return new Compaction(ProtoFields.number(message, 1), ProtoFields.number(message, 2) != 0);
     }
 
     /** Writes the fields in ascending order, omitting zero values. */

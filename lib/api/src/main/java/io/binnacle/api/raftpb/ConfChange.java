@@ -1,8 +1,7 @@
 package io.binnacle.api.raftpb;
 
-import io.binnacle.api.wire.ProtoReader;
+import io.binnacle.api.wire.ProtoFields;
 import io.binnacle.api.wire.ProtoWriter;
-import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
@@ -18,28 +17,13 @@ import org.jspecify.annotations.Nullable;
 public record ConfChange(
         long id, int type, long nodeId, @Nullable Bytes context) {
 
-    private static final int ID = 1 << 3 | Wire.VARINT;
-    private static final int TYPE = 2 << 3 | Wire.VARINT;
-    private static final int NODE_ID = 3 << 3 | Wire.VARINT;
-    private static final int CONTEXT = 4 << 3 | Wire.BYTES;
-
     /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static ConfChange decode(Bytes message) {
-        long id = 0;
-        int type = 0;
-        long nodeId = 0;
-        @Nullable Bytes context = null;
-        ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0; ) {
-            switch (tag) {
-                case ID -> id = reader.varint();
-                case TYPE -> type = (int) reader.varint();
-                case NODE_ID -> nodeId = reader.varint();
-                case CONTEXT -> context = reader.bytes();
-                default -> reader.skip(tag);
-            }
-        }
-        return new ConfChange(id, type, nodeId, context);
+        return new ConfChange(
+                ProtoFields.number(message, 1),
+                (int) ProtoFields.number(message, 2),
+                ProtoFields.number(message, 3),
+                ProtoFields.optionalBytes(message, 4));
     }
 
     public Bytes encoded() {

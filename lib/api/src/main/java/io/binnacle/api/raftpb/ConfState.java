@@ -1,11 +1,13 @@
 package io.binnacle.api.raftpb;
 
+import io.binnacle.api.wire.ProtoFields;
 import io.binnacle.api.wire.ProtoReader;
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster membership: raftpb.ConfState. IDs are unsigned and written one per field, never packed.
@@ -54,6 +56,12 @@ public record ConfState(
             }
         }
         return new ConfState(ids.get(0), ids.get(1), ids.get(2), ids.get(3), autoLeave, autoLeaveSet);
+    }
+
+    /** Decodes this field of another message; null if it is absent. */
+    static @Nullable ConfState in(Bytes message, int field) {
+        Bytes content = ProtoFields.message(message, field);
+        return content == null ? null : decode(content);
     }
 
     public Bytes encoded() {

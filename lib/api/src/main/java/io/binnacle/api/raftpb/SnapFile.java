@@ -1,8 +1,7 @@
 package io.binnacle.api.raftpb;
 
-import io.binnacle.api.wire.ProtoReader;
+import io.binnacle.api.wire.ProtoFields;
 import io.binnacle.api.wire.ProtoWriter;
-import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
@@ -14,22 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record SnapFile(int crc, @Nullable Bytes data) {
 
-    private static final int CRC = 1 << 3 | Wire.VARINT;
-    private static final int DATA = 2 << 3 | Wire.BYTES;
-
     /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static SnapFile decode(Bytes message) {
-        int crc = 0;
-        @Nullable Bytes data = null;
-        ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0; ) {
-            switch (tag) {
-                case CRC -> crc = (int) reader.varint();
-                case DATA -> data = reader.bytes();
-                default -> reader.skip(tag);
-            }
-        }
-        return new SnapFile(crc, data);
+        return new SnapFile((int) ProtoFields.number(message, 1), ProtoFields.optionalBytes(message, 2));
     }
 
     public Bytes encoded() {

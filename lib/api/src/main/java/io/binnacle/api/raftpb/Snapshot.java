@@ -1,9 +1,9 @@
 package io.binnacle.api.raftpb;
 
-import io.binnacle.api.wire.ProtoReader;
+import io.binnacle.api.wire.ProtoFields;
 import io.binnacle.api.wire.ProtoWriter;
-import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,22 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record Snapshot(@Nullable Bytes data, SnapshotMetadata metadata) {
 
-    private static final int DATA = 1 << 3 | Wire.BYTES;
-    private static final int METADATA = 2 << 3 | Wire.BYTES;
-
     /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static Snapshot decode(Bytes message) {
-        @Nullable Bytes data = null;
-        Bytes metadata = Bytes.EMPTY;
-        ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0; ) {
-            switch (tag) {
-                case DATA -> data = reader.bytes();
-                case METADATA -> metadata = ProtoReader.merged(metadata, reader.bytes());
-                default -> reader.skip(tag);
-            }
-        }
-        return new Snapshot(data, SnapshotMetadata.decode(metadata));
+        Bytes metadata = Objects.requireNonNullElse(ProtoFields.message(message, 2), Bytes.EMPTY);
+        return new Snapshot(ProtoFields.optionalBytes(message, 1), SnapshotMetadata.decode(metadata));
     }
 
     public Bytes encoded() {

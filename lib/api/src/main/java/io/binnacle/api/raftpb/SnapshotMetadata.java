@@ -1,8 +1,7 @@
 package io.binnacle.api.raftpb;
 
-import io.binnacle.api.wire.ProtoReader;
+import io.binnacle.api.wire.ProtoFields;
 import io.binnacle.api.wire.ProtoWriter;
-import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
@@ -15,25 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record SnapshotMetadata(@Nullable ConfState confState, long index, long term) {
 
-    private static final int CONF_STATE = 1 << 3 | Wire.BYTES;
-    private static final int INDEX = 2 << 3 | Wire.VARINT;
-    private static final int TERM = 3 << 3 | Wire.VARINT;
-
     /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static SnapshotMetadata decode(Bytes message) {
-        @Nullable Bytes confState = null;
-        long index = 0;
-        long term = 0;
-        ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0; ) {
-            switch (tag) {
-                case CONF_STATE -> confState = ProtoReader.merged(confState, reader.bytes());
-                case INDEX -> index = reader.varint();
-                case TERM -> term = reader.varint();
-                default -> reader.skip(tag);
-            }
-        }
-        return new SnapshotMetadata(confState == null ? null : ConfState.decode(confState), index, term);
+        return new SnapshotMetadata(
+                ConfState.in(message, 1), ProtoFields.number(message, 2), ProtoFields.number(message, 3));
     }
 
     public Bytes encoded() {

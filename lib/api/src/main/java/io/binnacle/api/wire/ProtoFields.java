@@ -2,6 +2,7 @@ package io.binnacle.api.wire;
 
 import io.binnacle.base.Bytes;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Extracts individual fields from an encoded message without decoding the others. Occurrences with the wrong wire type
@@ -27,7 +28,13 @@ public final class ProtoFields {
 
     /** The last value of a bytes, string or message field, or empty if absent. */
     public static Bytes bytes(Bytes message, int field) {
-        Bytes content = Bytes.EMPTY;
+        Bytes content = optionalBytes(message, field);
+        return content == null ? Bytes.EMPTY : content;
+    }
+
+    /** The same, but null if absent. */
+    public static @Nullable Bytes optionalBytes(Bytes message, int field) {
+        Bytes content = null;
         ProtoReader reader = new ProtoReader(message);
         for (int tag; (tag = reader.next()) != 0; ) {
             if (tag == Wire.tag(field, Wire.BYTES)) {
@@ -37,6 +44,13 @@ public final class ProtoFields {
             }
         }
         return content;
+    }
+
+    /** All occurrences of a message field merged into one, or null if absent. */
+    public static @Nullable Bytes message(Bytes message, int field) {
+        MergedField whole = new MergedField();
+        each(message, field, whole::add);
+        return whole.content();
     }
 
     /** Passes each occurrence of a bytes, string or message field to the callback, in order. */

@@ -13,7 +13,6 @@ import io.binnacle.api.kv.Range;
 import io.binnacle.api.kv.Txn;
 import io.binnacle.api.wire.ProtoFields;
 import io.binnacle.api.wire.ProtoFormatException;
-import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.text.ReportText;
 import java.util.ArrayDeque;
@@ -147,9 +146,7 @@ final class RequestRecords {
 
     /** A message may come in parts, which count together. */
     private static Bytes message(Bytes request, int field) {
-        ProtoWriter whole = new ProtoWriter(0);
-        ProtoFields.each(request, field, whole::raw);
-        return whole.take();
+        return Objects.requireNonNullElse(ProtoFields.message(request, field), Bytes.EMPTY);
     }
 
     private static AuditRecord named(RaftRequest.Kind kind, Bytes request) {

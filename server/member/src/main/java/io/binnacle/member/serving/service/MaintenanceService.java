@@ -16,7 +16,7 @@ import io.binnacle.api.etcdserverpb.MoveLeaderRequest;
 import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.api.kv.RaftRequest.Kind;
-import io.binnacle.api.wire.ProtoWriter;
+import io.binnacle.api.wire.ProtoReader;
 import io.binnacle.backend.Checkpoint;
 import io.binnacle.backend.DefragmentJob;
 import io.binnacle.backend.StoreHash;
@@ -122,7 +122,6 @@ public final class MaintenanceService {
      */
     private Outcome withFullMemory(Outcome listed) {
         if (!(listed instanceof Outcome.Done done)) return listed;
-        Bytes stored = done.body();
         LocalMember member = services.member();
         AlarmMember own = AlarmMember.newBuilder()
                 .setMemberID(member.id())
@@ -130,10 +129,8 @@ public final class MaintenanceService {
                 .build();
         if (services.memory().refusal().isEmpty()
                 || member.published().alarms().raised().contains(own)) return listed;
-        ProtoWriter all = new ProtoWriter(stored.length());
-        all.raw(stored);
-        all.raw(Services.encode(AlarmResponse.newBuilder().addAlarms(own)));
-        return new Outcome.Done(done.revision(), all.take());
+        Bytes more = Services.encode(AlarmResponse.newBuilder().addAlarms(own));
+        return new Outcome.Done(done.revision(), ProtoReader.merged(done.body(), more));
     }
 
     private void status(Call call, StatusRequest request) {

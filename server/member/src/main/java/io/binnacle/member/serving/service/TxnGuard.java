@@ -3,7 +3,7 @@ package io.binnacle.member.serving.service;
 import io.binnacle.api.kv.Op;
 import io.binnacle.api.kv.Range;
 import io.binnacle.api.kv.Txn;
-import io.binnacle.api.wire.ProtoWriter;
+import io.binnacle.api.wire.ProtoReader;
 import io.binnacle.base.Bytes;
 import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.member.state.commands.SemVer;
@@ -35,10 +35,7 @@ final class TxnGuard {
     /** The encoded request with its guards. */
     static Bytes guarded(Bytes message, Txn request) {
         Bytes guards = new Txn(List.of(), guard(request.success()), guard(request.failure())).encoded();
-        ProtoWriter guarded = new ProtoWriter(message.length() + guards.length());
-        guarded.raw(message);
-        guarded.raw(guards); // concatenating protobuf messages merges their repeated fields
-        return guarded.take();
+        return ProtoReader.merged(message, guards); // which appends to its repeated fields
     }
 
     private static List<Op> guard(List<Op> branch) {
