@@ -5,7 +5,7 @@
  * if zero. A decoded zero does not reveal whether the field was present, unless the record tracks that. Decoding also
  * accepts 3.6's output. {@code null} bytes mean an absent field; empty bytes mean a zero-length field.
  *
- * <p>Entry points: {@link Message} between members, {@link WalRecord} in the log. The records are immutable and
+ * <p>Entry points: {@link Entry} between members, {@link WalRecord} in the log. The records are immutable and
  * thread-safe. The package contains no consensus logic.
  */
 @NullMarked

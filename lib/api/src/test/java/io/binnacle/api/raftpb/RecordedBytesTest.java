@@ -11,7 +11,6 @@ import io.binnacle.base.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -68,28 +67,6 @@ class RecordedBytesTest {
         assertThat(RaftRequest.encode(request.kind(), request.request(), header))
                 .isEqualTo(data);
         return 0;
-    }
-
-    @Test
-    void everyRecordedMessageBetween37MembersIsWrittenByteForByte() throws IOException, BadJson {
-        int[] byType = new int[24];
-        for (String name : List.of("cluster-3.7", "snapshot-received-3.7")) {
-            byte[] exchanges = SharedFolder.bytes(SharedFolder.etcd("peer/" + name + "/exchanges.json"));
-            for (Json frame : recordedInFull(exchanges, "frames", "hex")) {
-                String hex = frame.get("hex").text();
-                Bytes bytes = bytes(hex);
-                int lengthAt = bytes.at(0) == 2 ? 1 : 0; // on the append stream, a type byte precedes a full message
-                if (bytes.length() < lengthAt + 8) continue;
-                Bytes data = bytes.slice(lengthAt + 8, bytes.length());
-                if (bytes.asByteBuffer().getLong(lengthAt) != data.length()) continue;
-                Message message = Message.decode(data);
-                assertThat(message.encoded()).as("%s", hex).isEqualTo(data);
-                byType[message.type()]++;
-            }
-        }
-        System.out.println("recorded messages written byte for byte, by type: " + Arrays.toString(byType));
-        assertThat(byType[4]).isGreaterThan(10);
-        assertThat(byType[8]).isGreaterThan(10);
     }
 
     /** The items of each element's {@code list} whose {@code field} holds their bytes, not just a summary. */

@@ -98,7 +98,7 @@ final class AppendDecoder implements StreamDecoder {
 
     private void whole(Bytes encoded) throws BadFrame {
         part = Part.FORM;
-        Message message = RaftMessages.decode(encoded);
+        Message message = MessageCodec.decode(encoded);
         if (message == null) throw new BadFrame("unknown message type in msgappv2 stream");
         term = message.term();
         index = message.entries().isEmpty()

@@ -18,7 +18,7 @@ final class MessageDecoder implements StreamDecoder {
     public void feed(Bytes bytes) throws BadFrame {
         gather.give(bytes);
         for (Bytes message; (message = gather.takeSized(MESSAGE_BYTES_MAX)) != null; ) {
-            Message decoded = RaftMessages.decode(message);
+            Message decoded = MessageCodec.decode(message);
             if (decoded != null) sink.accept(decoded, message.length());
         }
     }

@@ -62,7 +62,7 @@ public final class PeerRoutes {
     private void message(HttpExchange exchange, Bytes body) {
         Message message;
         try {
-            message = RaftMessages.decode(body);
+            message = MessageCodec.decode(body);
         } catch (BadFrame bad) {
             warning().addKeyValue("error", bad.getMessage()).log("failed to unmarshal Raft message");
             around.events().receiveFailed(exchange.remoteAddress());

@@ -84,7 +84,7 @@ final class Pipeline {
         Post(Message message, HttpTarget target) {
             this.message = message;
             this.target = target;
-            body = RaftMessages.toWire(message).encoded();
+            body = MessageCodec.encoded(message);
             answer = link.answerToPost(target, PATH, this::taken, this::failed);
         }
 

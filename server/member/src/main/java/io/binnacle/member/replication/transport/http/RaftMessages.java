@@ -1,7 +1,6 @@
 package io.binnacle.member.replication.transport.http;
 
 import io.binnacle.api.raftpb.Entry;
-import io.binnacle.api.raftpb.Message;
 import io.binnacle.api.raftpb.Snapshot;
 import io.binnacle.api.raftpb.SnapshotMetadata;
 import io.binnacle.api.wire.ProtoFormatException;
@@ -10,55 +9,22 @@ import io.binnacle.base.Bytes;
 import io.binnacle.raft.ConfState;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.EntryType;
+import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
-/** Converts the core's messages and entries to and from the wire format, which the log uses too. */
+/** Converts the core's entries and snapshots to and from the wire format, which the log uses too. */
 public final class RaftMessages {
 
     /** A stream keep-alive with no sender or recipient. Never passed to Raft. */
-    static final io.binnacle.raft.Message LINK_HEARTBEAT =
-            io.binnacle.raft.Message.bare(MessageType.HEARTBEAT, 0, 0, 0);
+    static final Message LINK_HEARTBEAT = Message.bare(MessageType.HEARTBEAT, 0, 0, 0);
 
     private RaftMessages() {}
 
-    static boolean isLinkHeartbeat(io.binnacle.raft.Message message) {
+    static boolean isLinkHeartbeat(Message message) {
         return message.type() == MessageType.HEARTBEAT && message.from() == 0 && message.to() == 0;
-    }
-
-    /**
-     * Decodes a message.
-     *
-     * @return null for a type unknown to this version, which is ignored, as Raft would ignore it
-     * @throws BadFrame if the message is malformed
-     */
-    static io.binnacle.raft.@Nullable Message decode(Bytes bytes) throws BadFrame {
-        Message wire;
-        try {
-            wire = Message.decode(bytes);
-        } catch (ProtoFormatException broken) {
-            throw new BadFrame("malformed raft message: " + broken.getMessage());
-        }
-        MessageType type = MessageType.ofNumber(wire.type());
-        if (type == null) return null;
-        return new io.binnacle.raft.Message(
-                type,
-                wire.to(),
-                wire.from(),
-                wire.term(),
-                wire.logTerm(),
-                wire.index(),
-                entries(wire.entries()),
-                wire.commit(),
-                snapshot(wire.snapshot()),
-                wire.reject(),
-                wire.rejectHint(),
-                wire.context(),
-                wire.vote(),
-                List.of());
     }
 
     static io.binnacle.raft.Entry decodeEntry(Bytes bytes) throws BadFrame {
@@ -69,7 +35,7 @@ public final class RaftMessages {
         }
     }
 
-    private static EntrySlice entries(List<Entry> wire) throws BadFrame {
+    static EntrySlice entries(List<Entry> wire) throws BadFrame {
         if (wire.isEmpty()) return EntrySlice.EMPTY;
         io.binnacle.raft.Entry[] entries = new io.binnacle.raft.Entry[wire.size()];
         for (int at = 0; at < entries.length; at++) entries[at] = entry(wire.get(at));
@@ -82,8 +48,7 @@ public final class RaftMessages {
         return new io.binnacle.raft.Entry(type, wire.typeSet(), wire.term(), wire.index(), wire.data());
     }
 
-    private static io.binnacle.raft.@Nullable Snapshot snapshot(@Nullable Snapshot wire) {
-        if (wire == null) return null;
+    static io.binnacle.raft.Snapshot snapshot(Snapshot wire) {
         var members = wire.metadata().confState();
         ConfState state = members == null
                 ? ConfState.EMPTY
@@ -96,24 +61,6 @@ public final class RaftMessages {
                         members.autoLeaveSet());
         return new io.binnacle.raft.Snapshot(
                 state, wire.metadata().index(), wire.metadata().term(), wire.data());
-    }
-
-    /** The message as a 3.7 member writes it. */
-    static Message toWire(io.binnacle.raft.Message message) {
-        return new Message(
-                message.type().number(),
-                message.to(),
-                message.from(),
-                message.term(),
-                message.logTerm(),
-                message.index(),
-                toWire(message.entries()),
-                message.commit(),
-                message.snapshot() == null ? null : toWire(message.snapshot()),
-                message.reject(),
-                message.rejectHint(),
-                message.context(),
-                message.vote());
     }
 
     public static List<Entry> toWire(EntrySlice entries) {
@@ -143,7 +90,7 @@ public final class RaftMessages {
     }
 
     /** The size of an append request's full encoding, which metrics use regardless of the encoding sent. */
-    static long appendBytes(io.binnacle.raft.Message append) {
+    static long appendBytes(Message append) {
         long bytes = 2L
                 + Wire.sizeOfVarintField(2, append.to())
                 + Wire.sizeOfVarintField(3, append.from())

@@ -38,7 +38,7 @@ final class SnapshotEnvelope {
         Bytes encoded = gather.takeSized(MESSAGE_BYTES_MAX);
         if (encoded == null) return null;
         length = encoded.length();
-        Message decoded = RaftMessages.decode(encoded);
+        Message decoded = MessageCodec.decode(encoded);
         if (decoded == null) throw new BadFrame("unknown message type");
         message = decoded;
         return gather.rest();
