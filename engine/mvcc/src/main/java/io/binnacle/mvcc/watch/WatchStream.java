@@ -333,7 +333,7 @@ public final class WatchStream {
 
     private void send(WatchResponse response) {
         try {
-            flow.send(response.encoded(List.of()));
+            flow.send(response.encoded());
         } catch (RuntimeException unexpected) {
             fail(unexpected);
         }

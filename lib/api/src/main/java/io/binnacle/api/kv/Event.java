@@ -37,11 +37,4 @@ public record Event(
         to.message(WatchResponse.EVENTS_FIELD, encodedLength());
         encode(to);
     }
-
-    /** That field alone. */
-    public Bytes encodedField() {
-        ProtoWriter writer = new ProtoWriter(fieldLength());
-        encodeField(writer);
-        return writer.take();
-    }
 }

@@ -1,12 +1,10 @@
 package io.binnacle.api.kv;
 
 import io.binnacle.api.wire.ProtoWriter;
-import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
-import java.nio.charset.StandardCharsets;
 
 /**
- * etcd's WatchResponse without the events, which come last and are appended as {@link Event#encodedField}.
+ * etcd's WatchResponse without the events, which come last and are appended by {@link Event#encodeField}.
  *
  * @param created whether this confirms a watcher's creation
  * @param compactRevision the compaction revision if the watcher requested a compacted revision, otherwise 0
@@ -24,19 +22,8 @@ public record WatchResponse(
     /** The number of the repeated field that holds the events. */
     public static final int EVENTS_FIELD = 11;
 
-    public int encodedLength() {
-        return Wire.sizeOfBytesField(1, header.encodedLength())
-                + Wire.sizeUnlessZero(2, watchId)
-                + Wire.sizeUnlessFalse(3, created)
-                + Wire.sizeUnlessFalse(4, canceled)
-                + Wire.sizeUnlessZero(5, compactRevision)
-                + Wire.sizeUnlessEmpty(
-                        6, cancelReason.isEmpty() ? 0 : cancelReason.getBytes(StandardCharsets.UTF_8).length)
-                + Wire.sizeUnlessFalse(7, fragment);
-    }
-
-    /** Writes the fields before the events; events may follow with {@link ProtoWriter#raw}. */
-    public void encode(ProtoWriter to) {
+    public Bytes encoded() {
+        ProtoWriter to = new ProtoWriter();
         to.message(1, header.encodedLength());
         header.encode(to);
         to.unlessZero(2, watchId);
@@ -45,15 +32,6 @@ public record WatchResponse(
         to.unlessZero(5, compactRevision);
         to.unlessEmpty(6, cancelReason);
         to.unlessFalse(7, fragment);
-    }
-
-    /** The message with these events, each an {@link Event#encodedField}. */
-    public Bytes encoded(Iterable<Bytes> eventFields) {
-        int length = encodedLength();
-        for (Bytes event : eventFields) length += event.length();
-        ProtoWriter writer = new ProtoWriter(length);
-        encode(writer);
-        for (Bytes event : eventFields) writer.raw(event);
-        return writer.take();
+        return to.take();
     }
 }

@@ -1,7 +1,6 @@
 package io.binnacle.api.raftpb;
 
 import io.binnacle.api.wire.ProtoReader;
-import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
@@ -39,14 +38,5 @@ public record WalRecord(long type, int crc, @Nullable Bytes data, int blankSecto
             }
         }
         return new WalRecord(type, crc, data, blankSectors);
-    }
-
-    /** As etcd writes it, without {@link #blankSectors}. */
-    public Bytes encoded() {
-        ProtoWriter to = new ProtoWriter();
-        to.varintField(1, type);
-        to.varintField(2, Integer.toUnsignedLong(crc));
-        if (data != null) to.bytesField(3, data);
-        return to.toBytes();
     }
 }

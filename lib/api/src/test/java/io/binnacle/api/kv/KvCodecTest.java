@@ -124,12 +124,11 @@ class KvCodecTest {
             wanted.getEventsBuilderList()
                     .forEach(event ->
                             event.setTypeValue(event.getTypeValue() & 1).setKv(event.getKv()));
-            List<Bytes> events = wanted.getEventsList().stream()
+            List<Event> events = wanted.getEventsList().stream()
                     .map(event -> new Event(
-                                    event.getTypeValue() == 1,
-                                    bytes(event.getKv()),
-                                    event.hasPrevKv() ? bytes(event.getPrevKv()) : null)
-                            .encodedField())
+                            event.getTypeValue() == 1,
+                            bytes(event.getKv()),
+                            event.hasPrevKv() ? bytes(event.getPrevKv()) : null))
                     .toList();
             WatchResponse ours = new WatchResponse(
                     header(wanted.getHeader()),
@@ -139,7 +138,10 @@ class KvCodecTest {
                     wanted.getCompactRevision(),
                     wanted.getCancelReason(),
                     wanted.getFragment());
-            assertThat(ours.encoded(events)).isEqualTo(bytes(wanted.build()));
+            ProtoWriter whole = new ProtoWriter();
+            whole.raw(ours.encoded());
+            events.forEach(event -> event.encodeField(whole));
+            assertThat(whole.take()).isEqualTo(bytes(wanted.build()));
         }
     }
 

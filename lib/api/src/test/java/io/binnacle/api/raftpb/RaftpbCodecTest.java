@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.RandomEncoding;
+import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
 import java.util.HexFormat;
@@ -23,7 +24,7 @@ class RaftpbCodecTest {
         same("SnapshotMetadata", bytes -> SnapshotMetadata.decode(bytes).encoded());
         same("Snapshot", bytes -> Snapshot.decode(bytes).encoded());
         same("ConfChange", bytes -> ConfChange.decode(bytes).encoded());
-        same("WalRecord", bytes -> WalRecord.decode(bytes).encoded());
+        same("WalRecord", bytes -> encoded(WalRecord.decode(bytes)));
         same("WalSnapshot", bytes -> WalSnapshot.decode(bytes).encoded());
         same("SnapFile", bytes -> SnapFile.decode(bytes).encoded());
     }
@@ -48,7 +49,7 @@ class RaftpbCodecTest {
     @Test
     void theFirstSnapshotRecordOfALogIsWrittenWithItsZeros() {
         assertThat(hex(new WalSnapshot(0, 0, null).encoded())).isEqualTo("08001000");
-        assertThat(hex(new WalRecord(4, 0, null, 0).encoded())).isEqualTo("08041000");
+        assertThat(hex(encoded(new WalRecord(4, 0, null, 0)))).isEqualTo("08041000");
         assertThat(hex(new HardState(1, 0, 0).encoded())).isEqualTo("080110001800");
         assertThat(hex(new ConfChange(0, 1, 5, null).encoded())).isEqualTo("10011805");
     }
@@ -59,5 +60,14 @@ class RaftpbCodecTest {
 
     private static String hex(Bytes bytes) {
         return HexFormat.of().formatHex(bytes.toByteArray());
+    }
+
+    /** As etcd writes it. The log's own writer frames its records in place. */
+    private static Bytes encoded(WalRecord record) {
+        ProtoWriter to = new ProtoWriter();
+        to.varintField(1, record.type());
+        to.varintField(2, Integer.toUnsignedLong(record.crc()));
+        if (record.data() != null) to.bytesField(3, record.data());
+        return to.toBytes();
     }
 }
