@@ -41,19 +41,6 @@ record DeferredRead(Range request, int lastSub, long liveKeys, long keysToVisit)
     }
 
     private static Range at(Range request, long revision) {
-        return new Range(
-                request.key().compact(),
-                request.rangeEnd().compact(),
-                request.limit(),
-                revision,
-                request.sortOrder(),
-                request.sortTarget(),
-                request.serializable(),
-                request.keysOnly(),
-                request.countOnly(),
-                request.minModRevision(),
-                request.maxModRevision(),
-                request.minCreateRevision(),
-                request.maxCreateRevision());
+        return request.with(request.key().compact(), request.rangeEnd().compact(), revision, request.serializable());
     }
 }

@@ -157,7 +157,7 @@ public final class KvExecutor {
                 && !request.countOnly()
                 && !request.keysOnly()
                 && request.limit() >= 0
-                && !RequestCheck.filtered(request);
+                && !request.isFiltered();
         ResponseBody single = plainGet ? get(state, request) : null;
         if (single != null) return Outcome.Done.read(state.revision(), single);
         List<RangeBody.Part> parts = List.of(new RangeBody.Part(Bytes.EMPTY, RangeRead.of(state, request)));

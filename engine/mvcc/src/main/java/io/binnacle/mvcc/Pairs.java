@@ -1,5 +1,6 @@
 package io.binnacle.mvcc;
 
+import io.binnacle.api.kv.Range;
 import io.binnacle.api.wire.ProtoReader;
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.base.Bytes;
@@ -33,12 +34,12 @@ sealed interface Pairs {
         private final KeyRange keys;
         private final long at;
         private final int lastSub;
-        private final RevisionFilter filter;
+        private final Range filter;
         private final long pairsMax;
         private IndexCursor cursor;
         private long given;
 
-        Walked(ReadState state, KeyRange keys, long at, int lastSub, RevisionFilter filter, long pairsMax) {
+        Walked(ReadState state, KeyRange keys, long at, int lastSub, Range filter, long pairsMax) {
             this.state = state;
             this.keys = keys;
             this.at = at;
@@ -56,7 +57,7 @@ sealed interface Pairs {
         /** Advances to the next pair, ignoring the limit, and returns whether there is one. */
         boolean more() {
             while (cursor.next() && state.visited()) {
-                if (!filter.accepts(cursor.revision())) continue;
+                if (!filter.accepts(cursor.revision().main(), cursor.revision().create())) continue;
                 given++;
                 return true;
             }

@@ -100,7 +100,7 @@ final class RangeRead {
         } else {
             findInKeyOrder();
         }
-        boolean all = !more && !RequestCheck.filtered(request) && !sorted;
+        boolean all = !more && !request.isFiltered() && !sorted;
         if (all) {
             count = pairsFound;
         } else if (counted) {
@@ -133,11 +133,11 @@ final class RangeRead {
     }
 
     private Pairs.Walked walk(long pairsMax) {
-        return new Pairs.Walked(state, keys, at, lastSub, RevisionFilter.of(request), pairsMax);
+        return new Pairs.Walked(state, keys, at, lastSub, request, pairsMax);
     }
 
     private void findSorted() {
-        boolean fetchAll = !RequestCheck.defaultOrdering(request) || RequestCheck.filtered(request);
+        boolean fetchAll = !RequestCheck.defaultOrdering(request) || request.isFiltered();
         long limit = request.limit();
         // With no sort order specified, etcd sorts only the keys it would have returned unsorted, plus one.
         long fetchMax = fetchAll || limit <= 0 || limit == Long.MAX_VALUE ? Long.MAX_VALUE : limit + 1;

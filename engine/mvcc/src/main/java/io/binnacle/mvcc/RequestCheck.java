@@ -39,7 +39,7 @@ public final class RequestCheck {
         KvRefusal asRange = range(request);
         if (asRange != null) return asRange;
         if (!defaultOrdering(request)) return KvRefusal.STREAM_SORT;
-        return filtered(request) ? KvRefusal.STREAM_FILTER : null;
+        return request.isFiltered() ? KvRefusal.STREAM_FILTER : null;
     }
 
     /** Whether the request asks for natural key order, as etcd interprets it. */
@@ -50,15 +50,7 @@ public final class RequestCheck {
 
     /** Whether the first keys in the index are the ones that the limit lets through. */
     static boolean stopsAtLimit(Range request) {
-        return request.limit() > 0 && defaultOrdering(request) && !filtered(request);
-    }
-
-    static boolean filtered(Range request) {
-        return (request.minModRevision()
-                        | request.maxModRevision()
-                        | request.minCreateRevision()
-                        | request.maxCreateRevision())
-                != 0;
+        return request.limit() > 0 && defaultOrdering(request) && !request.isFiltered();
     }
 
     /** A put needs a key, and must not supply a value or lease if it asks to keep the old one. */

@@ -1,6 +1,5 @@
 package io.binnacle.mvcc;
 
-import java.util.Comparator;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.api.kv.Op;
 import io.binnacle.api.kv.Range;
@@ -11,6 +10,7 @@ import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.mvcc.index.KeyRevision;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -98,7 +98,7 @@ public final class Sort {
                 KeyRange.of(request.key(), request.rangeEnd()),
                 request.revision() > 0 ? request.revision() : state.revision(),
                 KeyRevision.ALL_SUBS,
-                RevisionFilter.of(request),
+                request,
                 request.limit() > 0 ? request.limit() : Long.MAX_VALUE);
         long pairs = 0;
         while (walked.next()) pairs++;

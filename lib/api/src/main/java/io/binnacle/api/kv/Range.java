@@ -64,6 +64,37 @@ public record Range(
         return OPEN_END;
     }
 
+    /** A read with the same options, but of these keys, at this revision and with this consistency. */
+    public Range with(Bytes key, Bytes rangeEnd, long revision, boolean serializable) {
+        return new Range(
+                key,
+                rangeEnd,
+                limit,
+                revision,
+                sortOrder,
+                sortTarget,
+                serializable,
+                keysOnly,
+                countOnly,
+                minModRevision,
+                maxModRevision,
+                minCreateRevision,
+                maxCreateRevision);
+    }
+
+    /** Whether it has a revision bound. */
+    public boolean isFiltered() {
+        return (minModRevision | maxModRevision | minCreateRevision | maxCreateRevision) != 0;
+    }
+
+    /** Whether a pair is within the bounds, which are inclusive. Negative ones are taken literally. */
+    public boolean accepts(long modRevision, long createRevision) {
+        return (maxModRevision == 0 || modRevision <= maxModRevision)
+                && (minModRevision == 0 || modRevision >= minModRevision)
+                && (maxCreateRevision == 0 || createRevision <= maxCreateRevision)
+                && (minCreateRevision == 0 || createRevision >= minCreateRevision);
+    }
+
     /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static Range decode(Bytes message) {
         Bytes key = Bytes.EMPTY;

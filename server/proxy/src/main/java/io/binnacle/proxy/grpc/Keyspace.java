@@ -61,7 +61,8 @@ final class Keyspace {
     /** Translates a request or one of its operations to the cluster's keyspace. */
     Op outer(Op op) {
         return switch (op) {
-            case Range read -> at(read, outer(read.key()), outerEnd(read.rangeEnd()), read.serializable());
+            case Range read ->
+                read.with(outer(read.key()), outerEnd(read.rangeEnd()), read.revision(), read.serializable());
             case Put(Bytes key, Bytes value, long lease, boolean prevKv, boolean ignoreValue, boolean ignoreLease) ->
                 new Put(outer(key), value, lease, prevKv, ignoreValue, ignoreLease);
             case DeleteRange(Bytes key, Bytes to, boolean prevKv) -> new DeleteRange(outer(key), outerEnd(to), prevKv);
@@ -72,24 +73,6 @@ final class Keyspace {
                         failure.stream().map(this::outer).toList());
             case Op.None none -> none;
         };
-    }
-
-    /** A read with the same options, but of these keys and with this consistency. */
-    static Range at(Range read, Bytes key, Bytes rangeEnd, boolean serializable) {
-        return new Range(
-                key,
-                rangeEnd,
-                read.limit(),
-                read.revision(),
-                read.sortOrder(),
-                read.sortTarget(),
-                serializable,
-                read.keysOnly(),
-                read.countOnly(),
-                read.minModRevision(),
-                read.maxModRevision(),
-                read.minCreateRevision(),
-                read.maxCreateRevision());
     }
 
     /** Whether a transaction is nested too deeply to translate. */

@@ -102,11 +102,11 @@ final class LeasingKv {
 
     /** Whether this is a full read of a single key at the current revision. */
     private static boolean isOfOneValue(Range read) {
-        boolean filtered = read.minModRevision() != 0
-                || read.maxModRevision() != 0
-                || read.minCreateRevision() != 0
-                || read.maxCreateRevision() != 0;
-        return read.rangeEnd().isEmpty() && read.revision() == 0 && !read.keysOnly() && !read.countOnly() && !filtered;
+        return read.rangeEnd().isEmpty()
+                && read.revision() == 0
+                && !read.keysOnly()
+                && !read.countOnly()
+                && !read.isFiltered();
     }
 
     /** Reads a key and acquires it, unless it is held elsewhere or attached to a lease. */

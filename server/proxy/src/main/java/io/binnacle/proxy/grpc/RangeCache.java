@@ -47,7 +47,7 @@ final class RangeCache {
 
     /** The cache key for a read, which ignores the serializable flag. */
     private static Range named(Range read) {
-        return Keyspace.at(read, read.key(), read.rangeEnd(), true);
+        return read.with(read.key(), read.rangeEnd(), read.revision(), true);
     }
 
     /** The cached response to a read, if any. */
