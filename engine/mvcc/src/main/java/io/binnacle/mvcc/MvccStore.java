@@ -1,7 +1,6 @@
 package io.binnacle.mvcc;
 
 import io.binnacle.backend.Backend;
-import io.binnacle.backend.BackendView;
 import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
@@ -9,7 +8,6 @@ import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.io.ReadAhead;
 import io.binnacle.io.Waker;
-import io.binnacle.mvcc.index.IndexView;
 import io.binnacle.mvcc.index.KeyIndex;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -229,36 +227,14 @@ public final class MvccStore {
         if (at > view.revision()) return new HashAnswer.Refused(KvRefusal.FUTURE_REVISION);
         long resolved = at == 0 ? view.revision() : at;
         KvHash hash = new KvHash(view.compactRevision(), resolved, false);
-        HashedRecords records = new HashedRecords(view, hash, wanted);
-        view.backend().pass(Bucket.KEY, KvHash.BEGIN, KvHash.end(resolved), records);
-        if (records.unwanted) return null;
+        ViewReads state = new ViewReads(view, wanted);
+        boolean[] goesOn = {true};
+        view.backend().pass(Bucket.KEY, KvHash.BEGIN, KvHash.end(resolved), (key, record) -> {
+            hash.add(view.index(), key, record);
+            goesOn[0] = state.visited();
+            return goesOn[0];
+        });
+        if (!goesOn[0]) return null;
         return new HashAnswer.Hash(hash.value(), resolved, view.compactRevision(), view.revision());
-    }
-
-    /** Adds records to a hash until cancelled. */
-    private static final class HashedRecords implements BackendView.ScanVisitor {
-        private final IndexView index;
-        private final int stepRecords;
-        private final KvHash hash;
-        private final BooleanSupplier wanted;
-        private int sinceAsked;
-        private boolean unwanted;
-
-        HashedRecords(MvccView view, KvHash hash, BooleanSupplier wanted) {
-            this.index = view.index();
-            this.stepRecords = view.limits().turnKeys();
-            this.hash = hash;
-            this.wanted = wanted;
-        }
-
-        @Override
-        public boolean accept(Bytes key, Bytes value) {
-            hash.add(index, key, value);
-            if (++sinceAsked == stepRecords) {
-                sinceAsked = 0;
-                unwanted = !wanted.getAsBoolean();
-            }
-            return !unwanted;
-        }
     }
 }
