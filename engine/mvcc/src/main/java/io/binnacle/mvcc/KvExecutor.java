@@ -133,11 +133,6 @@ public final class KvExecutor {
         return bytes;
     }
 
-    /** Like {@link #read(MvccView, Op, BooleanSupplier)}, but cannot be cancelled. */
-    public static Outcome read(MvccView view, Op request) {
-        return read(view, request, () -> true);
-    }
-
     /**
      * Executes a range, or a transaction that is {@linkplain RequestCheck#readOnly read-only}. A large response
      * acquires its own reference to the view and releases it when closed.

@@ -45,22 +45,15 @@ public final class MvccStore {
         this.compaction = new CompactionWork(index, backend, config, hashes, progress);
     }
 
-    /** Restores the store on the calling thread, without reading ahead. */
-    public static MvccStore restore(Backend backend, MvccConfig config, ObjLongConsumer<Bytes> attachments) {
-        return restore(backend, config, attachments, ReadAhead.BY_TURNS);
-    }
-
     /**
      * Rebuilds the index in one scan of the backend's {@code key} bucket. A scheduled but unfinished compaction is
      * resumed: its revision is treated as compacted immediately, and its job waits for {@link #compactor}.
      *
      * @param attachments gets each leased key with the lease recorded in its latest value, which may not exist
-     * @param ahead the read-ahead strategy for a large store
      * @throws IllegalStateException if the bucket contains something that is not a revision
      */
-    public static MvccStore restore(
-            Backend backend, MvccConfig config, ObjLongConsumer<Bytes> attachments, ReadAhead ahead) {
-        return restore(backend, config, attachments, StoredKeys.read(backend, ahead, config.limits()));
+    public static MvccStore restore(Backend backend, MvccConfig config, ObjLongConsumer<Bytes> attachments) {
+        return restore(backend, config, attachments, StoredKeys.read(backend, ReadAhead.BY_TURNS, config.limits()));
     }
 
     /** Restores the store from keys already read from the backend, or from the file it currently uses. */
@@ -78,11 +71,6 @@ public final class MvccStore {
     /** Revisions below this one are unreadable; -1 if the store was never compacted. */
     public long compactRevision() {
         return compactRevision;
-    }
-
-    /** The number of keys in the index, including deleted keys not yet compacted. Used for metrics. */
-    public int keys() {
-        return index.keys();
     }
 
     /**

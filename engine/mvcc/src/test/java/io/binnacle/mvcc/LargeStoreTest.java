@@ -17,6 +17,7 @@ import io.binnacle.io.SystemDisk;
 import io.binnacle.io.sim.PageCacheDisk;
 import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimTime;
+import io.binnacle.mvcc.index.KeyRange;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +74,7 @@ class LargeStoreTest {
         open();
 
         assertThat(disk.reads() - before - oneWalk).isBetween(oneWalk, oneWalk + 100);
-        assertThat(store.keys()).isEqualTo(KEYS);
+        read(view -> assertThat(view.index().countWithDeleted(KeyRange.ALL)).isEqualTo(KEYS));
         assertThat(backend.sizeInUseBytes()).isEqualTo(used).isLessThan(backend.sizeBytes() - BYTES / 10);
         assertThat(backend.usedBytes()).isEqualTo(used);
     }

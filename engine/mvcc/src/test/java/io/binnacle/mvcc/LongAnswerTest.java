@@ -90,8 +90,8 @@ class LongAnswerTest {
 
     @Test
     void whatAClientIsSlowToTakeHoldsNoOldState() throws Exception {
-        byte[] whole = rest(body(KvExecutor.read(view, all(0))));
-        RangeBody slow = (RangeBody) body(KvExecutor.read(view, all(0)));
+        byte[] whole = rest(body(KvExecutor.read(view, all(0), () -> true)));
+        RangeBody slow = (RangeBody) body(KvExecutor.read(view, all(0), () -> true));
         MvccView asked = view;
         ByteArrayOutputStream taken = new ByteArrayOutputStream();
         taken.writeBytes(slow.next(25_000).toByteArray());
@@ -109,9 +109,9 @@ class LongAnswerTest {
 
     @Test
     void anAnswerThatIsCompactedMeanwhileKeepsItsStateUntilItIsGivenUp() {
-        byte[] whole = rest(body(KvExecutor.read(view, all(0))));
-        RangeBody slow = (RangeBody) body(KvExecutor.read(view, all(0)));
-        RangeBody stuck = (RangeBody) body(KvExecutor.read(view, all(0)));
+        byte[] whole = rest(body(KvExecutor.read(view, all(0), () -> true)));
+        RangeBody slow = (RangeBody) body(KvExecutor.read(view, all(0), () -> true));
+        RangeBody stuck = (RangeBody) body(KvExecutor.read(view, all(0), () -> true));
         MvccView asked = view;
         put(1, (byte) 0);
         store.compact(store.revision());
@@ -127,7 +127,7 @@ class LongAnswerTest {
     void aReadingTransactionIsAnsweredPieceByPieceToo() throws Exception {
         Range few = new Range(key(7), key(9), 0, 0, 0, 0, false, false, false, 0, 0, 0, 0);
         Txn txn = new Txn(List.of(), List.of(few, all(0), all(5)), List.of());
-        ResponseBody answer = body(KvExecutor.read(view, txn));
+        ResponseBody answer = body(KvExecutor.read(view, txn, () -> true));
 
         assertThat(answer).isInstanceOf(RangeBody.class);
         TxnResponse response = TxnResponse.parseFrom(rest(answer));
@@ -182,7 +182,7 @@ class LongAnswerTest {
     @Test
     void aSortedResponseKeepsAFewBytesForEachPairAndNoView() throws Exception {
         MvccView asked = view;
-        RangeBody slow = (RangeBody) body(KvExecutor.read(view, sorted(0)));
+        RangeBody slow = (RangeBody) body(KvExecutor.read(view, sorted(0), () -> true));
         put(0, (byte) 0);
 
         assertThat(slow.loadedBytes()).isBetween(KEYS, 16 * KEYS);
@@ -202,7 +202,7 @@ class LongAnswerTest {
         Range keys = new Range(ALL, ALL, 0, 0, 2, 0, false, true, false, 0, 0, 0, 0);
         Txn twice = new Txn(List.of(), List.of(keys, keys), List.of());
 
-        TxnResponse response = TxnResponse.parseFrom(rest(body(KvExecutor.read(view, twice))));
+        TxnResponse response = TxnResponse.parseFrom(rest(body(KvExecutor.read(view, twice, () -> true))));
 
         assertThat(response.getResponses(1)).isEqualTo(response.getResponses(0));
         assertThat(response.getResponses(1).getResponseRange().getKvsList())
@@ -222,7 +222,7 @@ class LongAnswerTest {
         }
         publish();
 
-        RangeResponse least = RangeResponse.parseFrom(rest(body(KvExecutor.read(view, sorted(21)))));
+        RangeResponse least = RangeResponse.parseFrom(rest(body(KvExecutor.read(view, sorted(21), () -> true))));
         assertThat(least.getKvsList())
                 .extracting(pair -> pair.getKey().toStringUtf8())
                 .startsWith("k019", "k018")

@@ -147,7 +147,7 @@ class StoreHistoryTest {
                 case 8, 9, 10 -> writeTxn();
                 case 11 -> {
                     Txn txn = requests.readTxn(naive.revision());
-                    check(KvExecutor.read(view, txn), naive.txn(txn), TxnResponse.parser());
+                    check(KvExecutor.read(view, txn, () -> true), naive.txn(txn), TxnResponse.parser());
                 }
                 case 12, 13, 14, 15 -> checkRange(view, requests.range(naive.revision()));
                 case 16 -> compact();
@@ -247,7 +247,7 @@ class StoreHistoryTest {
 
         private void checkRange(MvccView at, Range request) throws Exception {
             NaiveStore.Answer expected = naive.range(request, at.revision(), at.compactRevision());
-            switch (KvExecutor.read(at, request)) {
+            switch (KvExecutor.read(at, request, () -> true)) {
                 case Outcome.Refused(KvRefusal why) -> assertThat(why).isEqualTo(expected.refusal());
                 case Outcome.Done done -> {
                     assertThat(RangeResponse.parseFrom(drained(done.body())))
@@ -288,7 +288,7 @@ class StoreHistoryTest {
             RangeRead read = RangeRead.of(state, request);
             RangeBody body =
                     new RangeBody(state, List.of(new RangeBody.Part(Bytes.EMPTY, read)), Bytes.EMPTY, read.bodyBytes());
-            byte[] whole = drained(((Outcome.Done) KvExecutor.read(at, request)).body());
+            byte[] whole = drained(((Outcome.Done) KvExecutor.read(at, request, () -> true)).body());
             if (random.nextInt(4) == 0 && slow.size() < 8) {
                 slow.add(new SlowClient(body, Bytes.of(whole), new ByteArrayOutputStream()));
             } else {

@@ -26,11 +26,6 @@ public final class KeyIndex {
      * or collapses. Views keep the root they were taken with.
      */
     private Node root = Leaf.empty(batch);
-    /**
-     * The keys in all leaves, including deleted ones, so at least {@code root.live}. {@link #add} counts each new key;
-     * {@link #trim} subtracts those left without a revision.
-     */
-    private int keys;
     /** The sum of {@link Leaf#heapBytes()} over all leaves. */
     private long heapBytes;
     /** Scratch state for a descent: the smallest key to the right of the leaf reached, or null if there is none. */
@@ -58,11 +53,6 @@ public final class KeyIndex {
         return new IndexView(root, heapBytes);
     }
 
-    /** The number of keys in the index, including deleted keys not yet compacted. */
-    public int keys() {
-        return keys;
-    }
-
     /** Reads the key's newest revision, which may be a tombstone; returns false if the key is unknown. */
     public boolean newest(Bytes key, KeyRevision into) {
         return IndexView.find(root, key, Long.MAX_VALUE, into);
@@ -88,7 +78,6 @@ public final class KeyIndex {
                 }
                 atEnd = rightmost && slot == leaf.count;
                 leaf.insert(slot, key, revision, leafKeys);
-                keys++;
                 heapBytes += leaf.heapBytes(slot);
             }
             case Inner inner -> {
@@ -141,7 +130,6 @@ public final class KeyIndex {
             case Leaf leaf -> {
                 if (!leaf.trimmable(compactRevision)) return leaf;
                 Leaf kept = leaf.trimmed(batch, compactRevision);
-                keys -= leaf.count - kept.count;
                 heapBytes -= leaf.heapBytes() - kept.heapBytes();
                 return kept.count == 0 ? null : kept;
             }

@@ -17,7 +17,6 @@ final class RangeIndex<T> {
     private final Map<Bytes, T> points = new HashMap<>();
     private @Nullable Node<T> root;
     private long inserted;
-    private int ranges;
 
     private static final class Node<T> {
         final KeyRange range;
@@ -51,11 +50,6 @@ final class RangeIndex<T> {
             if (a == null || b == null) return null;
             return a.compareTo(b) >= 0 ? a : b;
         }
-    }
-
-    /** The number of distinct ranges. */
-    int size() {
-        return points.size() + ranges;
     }
 
     /** The value of exactly this range; null if there is none. */
@@ -105,10 +99,7 @@ final class RangeIndex<T> {
     }
 
     private Node<T> insert(@Nullable Node<T> node, KeyRange range, T value) {
-        if (node == null) {
-            ranges++;
-            return new Node<>(range, value, mix(++inserted));
-        }
+        if (node == null) return new Node<>(range, value, mix(++inserted));
         int order = compare(range, node.range);
         if (order == 0) {
             node.value = value;
@@ -140,10 +131,7 @@ final class RangeIndex<T> {
     private @Nullable Node<T> without(@Nullable Node<T> node, KeyRange range) {
         if (node == null) return null;
         int order = compare(range, node.range);
-        if (order == 0) {
-            ranges--;
-            return merged(node.left, node.right);
-        }
+        if (order == 0) return merged(node.left, node.right);
         if (order < 0) {
             node.left = without(node.left, range);
         } else {

@@ -74,17 +74,6 @@ public record WatchLimits(
      * shards may read previous pairs at once.
      */
     public WatchLimits within(HeapShares heap, int shards) {
-        return with(
-                Math.min(roundBytes, heap.bufferBytes() / 32),
-                responseBytes,
-                Math.min(previousBytes, heap.bufferBytes() / 4 / shards));
-    }
-
-    WatchLimits withResponseBytes(int bytes) {
-        return with(roundBytes, bytes, previousBytes);
-    }
-
-    private WatchLimits with(long roundBytes, int responseBytes, long previousBytes) {
         return new WatchLimits(
                 queueBatches,
                 queueBytes,
@@ -94,11 +83,11 @@ public record WatchLimits(
                 waitingBytes,
                 roundWatchers,
                 roundRecords,
-                roundBytes,
+                Math.min(roundBytes, heap.bufferBytes() / 32),
                 responseRevisions,
                 fragmentBytes,
                 turnSteps,
                 responseBytes,
-                previousBytes);
+                Math.min(previousBytes, heap.bufferBytes() / 4 / shards));
     }
 }

@@ -26,7 +26,7 @@ class IndexCostTest {
         KeyIndex index = filled(KEYS);
         long perKey = (used() - before) / KEYS;
         System.out.println("index: " + KEYS + " keys, bytes a key " + perKey);
-        assertThat(index.keys()).isEqualTo(KEYS);
+        assertThat(index.peek().countWithDeleted(KeyRange.ALL)).isEqualTo(KEYS);
         assertThat(perKey).isLessThanOrEqualTo(120);
     }
 

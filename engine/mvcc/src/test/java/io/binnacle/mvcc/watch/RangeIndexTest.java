@@ -30,7 +30,7 @@ class RangeIndexTest {
                 index.remove(range);
                 naive.remove(range);
             }
-            assertThat(index.size()).isEqualTo(naive.size());
+            assertThat(index.get(range)).isEqualTo(naive.get(range));
             if (step % 10 != 0) continue;
 
             Bytes key = key(random);

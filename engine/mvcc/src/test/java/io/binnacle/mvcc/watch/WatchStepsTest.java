@@ -296,7 +296,7 @@ class WatchStepsTest {
     @CsvSource({"100000, false, true", "100000, true, false", "10000000, false, false"})
     void aRevisionOverTheSizeLimitCancelsOnlyWatchersWithoutFragments(int limit, boolean fragment, boolean cancelled)
             throws Exception {
-        bed = new WatchBed(WatchLimits.defaults(50_000).withResponseBytes(limit));
+        bed = new WatchBed(withResponseBytes(WatchLimits.defaults(50_000), limit));
         WatchStream stream = watch(all(0, false, fragment));
 
         putMany();
@@ -433,5 +433,23 @@ class WatchStepsTest {
         assertThat(mostAtOnce(again, bed.open(again))).isPositive();
 
         assertThat(again.events).isEqualTo(2);
+    }
+
+    private static WatchLimits withResponseBytes(WatchLimits of, int bytes) {
+        return new WatchLimits(
+                of.queueBatches(),
+                of.queueBytes(),
+                of.recentBatches(),
+                of.recentBytes(),
+                of.waitingResponses(),
+                of.waitingBytes(),
+                of.roundWatchers(),
+                of.roundRecords(),
+                of.roundBytes(),
+                of.responseRevisions(),
+                of.fragmentBytes(),
+                of.turnSteps(),
+                bytes,
+                of.previousBytes());
     }
 }
