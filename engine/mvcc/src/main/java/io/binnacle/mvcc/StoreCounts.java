@@ -9,11 +9,16 @@ import java.util.concurrent.atomic.LongAdder;
  */
 public final class StoreCounts {
 
-    private final LongAdder ranges = new LongAdder();
-    private final LongAdder puts = new LongAdder();
-    private final LongAdder putBytes = new LongAdder();
-    private final LongAdder deletes = new LongAdder();
-    private final LongAdder txns = new LongAdder();
+    /** Ranges read, including those read by comparisons. */
+    public final LongAdder ranges = new LongAdder();
+    /** Keys set. */
+    public final LongAdder puts = new LongAdder();
+    /** Bytes of keys and values set. */
+    public final LongAdder putBytes = new LongAdder();
+    /** The number of delete operations, not of keys deleted. */
+    public final LongAdder deletes = new LongAdder();
+    /** Transactions of more than one operation. */
+    public final LongAdder txns = new LongAdder();
 
     /** How long compaction slices blocked the apply thread. */
     public final Histogram indexPauses = Histogram.doubling(0.5, 14);
@@ -24,7 +29,9 @@ public final class StoreCounts {
     /** How long compactions took, pauses included. */
     public final Histogram compactions = Histogram.doubling(100, 14);
 
-    private final LongAdder compactedRevisions = new LongAdder();
+    /** Revisions deleted. */
+    public final LongAdder compactedRevisions = new LongAdder();
+
     private volatile long compactedSeconds;
 
     /** Records the operation counts of a finished transaction, belonging to either an entry or a reader. */
@@ -51,36 +58,6 @@ public final class StoreCounts {
     void compacted(long nanos, long wallSeconds) {
         compactions.observe(nanos / 1e6);
         compactedSeconds = wallSeconds;
-    }
-
-    /** Ranges read, including those read by comparisons. */
-    public long ranges() {
-        return ranges.sum();
-    }
-
-    /** Keys set. */
-    public long puts() {
-        return puts.sum();
-    }
-
-    /** Bytes of keys and values set. */
-    public long putBytes() {
-        return putBytes.sum();
-    }
-
-    /** The number of delete operations, not of keys deleted. */
-    public long deletes() {
-        return deletes.sum();
-    }
-
-    /** Transactions of more than one operation. */
-    public long txns() {
-        return txns.sum();
-    }
-
-    /** Revisions deleted. */
-    public long compactedRevisions() {
-        return compactedRevisions.sum();
     }
 
     /** When the last compaction finished, in seconds since the epoch; 0 if none has yet. */

@@ -8,7 +8,8 @@ import java.util.concurrent.atomic.LongAdder;
  */
 public final class WatchCounts {
 
-    private final LongAdder events = new LongAdder();
+    /** Events sent. */
+    public final LongAdder events = new LongAdder();
 
     /** Send times of responses with events. */
     public final Histogram sends = Histogram.doubling(0.001, 14);
@@ -26,18 +27,5 @@ public final class WatchCounts {
         events.add(eventsSent);
         sends.observeNanos(nanos);
         sendsPerEvent.observeNanos(nanos / Math.max(1, eventsSent));
-    }
-
-    void answered(long nanos) {
-        answers.observeNanos(nanos);
-    }
-
-    void reported(long nanos) {
-        reports.observeNanos(nanos);
-    }
-
-    /** Events sent. */
-    public long events() {
-        return events.sum();
     }
 }

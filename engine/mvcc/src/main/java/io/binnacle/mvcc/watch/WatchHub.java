@@ -96,29 +96,21 @@ public final class WatchHub {
 
     /** The number of streams. Thread-safe. */
     public int streams() {
-        int sum = 0;
-        for (WatchShard shard : shards) sum += shard.streams();
-        return sum;
+        return shards.stream().mapToInt(WatchShard::streams).sum();
     }
 
     /** The number of revisions published but not yet delivered, counted once per loop with watchers. Thread-safe. */
     public int pending() {
-        int sum = 0;
-        for (WatchShard shard : shards) sum += shard.pending();
-        return sum;
+        return shards.stream().mapToInt(WatchShard::pending).sum();
     }
 
     /** The number of watchers. Thread-safe. */
     public int watchers() {
-        int sum = 0;
-        for (WatchShard shard : shards) sum += shard.watchers();
-        return sum;
+        return shards.stream().mapToInt(WatchShard::watchers).sum();
     }
 
     /** The number of watchers catching up from the store. Thread-safe. */
     public int slowWatchers() {
-        int sum = 0;
-        for (WatchShard shard : shards) sum += shard.slowWatchers();
-        return sum;
+        return shards.stream().mapToInt(WatchShard::slowWatchers).sum();
     }
 }

@@ -322,13 +322,13 @@ public final class WatchStream {
     private void report(long id) {
         long began = shard.nanoTime();
         send(new WatchResponse(shard.header(shard.dealt()), id, false, false, 0, "", false));
-        shard.counts().reported(shard.nanoTime() - began);
+        shard.counts().reports.observeNanos(shard.nanoTime() - began);
     }
 
     private void answer(WatchResponse response) {
         long began = shard.nanoTime();
         send(response);
-        shard.counts().answered(shard.nanoTime() - began);
+        shard.counts().answers.observeNanos(shard.nanoTime() - began);
     }
 
     private void send(WatchResponse response) {

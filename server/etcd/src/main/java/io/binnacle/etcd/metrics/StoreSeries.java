@@ -34,14 +34,14 @@ final class StoreSeries {
 
     private static void keys(Series series, LocalMember member) {
         StoreCounts counts = member.counts().store;
-        series.counter("etcd_mvcc_range_total", "Total number of ranges seen by this member.", counts::ranges);
-        series.counter("etcd_mvcc_put_total", "Total number of puts seen by this member.", counts::puts);
-        series.counter("etcd_mvcc_delete_total", "Total number of deletes seen by this member.", counts::deletes);
-        series.counter("etcd_mvcc_txn_total", "Total number of txns seen by this member.", counts::txns);
+        series.counter("etcd_mvcc_range_total", "Total number of ranges seen by this member.", counts.ranges::sum);
+        series.counter("etcd_mvcc_put_total", "Total number of puts seen by this member.", counts.puts::sum);
+        series.counter("etcd_mvcc_delete_total", "Total number of deletes seen by this member.", counts.deletes::sum);
+        series.counter("etcd_mvcc_txn_total", "Total number of txns seen by this member.", counts.txns::sum);
         series.gauge(
                 "etcd_debugging_mvcc_total_put_size_in_bytes",
                 "The total size of put kv pairs seen by this member.",
-                counts::putBytes);
+                counts.putBytes::sum);
         series.gauge(
                 "etcd_debugging_mvcc_keys_total",
                 "Total number of keys.",
@@ -84,7 +84,7 @@ final class StoreSeries {
         series.counter(
                 "etcd_debugging_mvcc_db_compaction_keys_total",
                 "Total number of db keys compacted.",
-                counts::compactedRevisions);
+                counts.compactedRevisions::sum);
     }
 
     private static void database(Series series, LocalMember member) {
@@ -183,7 +183,7 @@ final class StoreSeries {
         series.gauge(
                 "etcd_debugging_mvcc_slow_watcher_total", "Total number of unsynced slow watchers.", hub::slowWatchers);
         series.counter(
-                "etcd_debugging_mvcc_events_total", "Total number of events sent by this member.", counts::events);
+                "etcd_debugging_mvcc_events_total", "Total number of events sent by this member.", counts.events::sum);
         series.gauge(
                 "etcd_debugging_mvcc_pending_events_total", "Total number of pending events to be sent.", hub::pending);
         series.histogram(
