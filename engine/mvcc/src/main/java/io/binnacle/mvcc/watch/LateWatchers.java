@@ -67,7 +67,7 @@ final class LateWatchers {
         int looked = 0;
         while (each.hasNext() && entries.size() < limits.roundWatchers() && looked++ < 8 * limits.roundWatchers()) {
             Watcher watcher = each.next();
-            if (!watcher.stream.room()) { // its events could not be sent anyway
+            if (!watcher.stream.flow.room()) { // its events could not be sent anyway
                 each.remove();
                 watcher.stream.lags(watcher);
                 continue;
@@ -102,7 +102,7 @@ final class LateWatchers {
 
     private void give(Watcher watcher, CatchUpRound.Found found, long revision) {
         for (Payload payload : found.payloads()) {
-            if (!watcher.stream.takesRead(payload.eventBytes())) {
+            if (!watcher.stream.flow.takesRead(payload.eventBytes())) {
                 watcher.next = payload.firstRevision;
                 watcher.stream.lags(watcher);
                 return;
@@ -112,7 +112,7 @@ final class LateWatchers {
             if (!watcher.is(State.SCANNED)) return; // the client disconnected
         }
         watcher.next = Math.max(watcher.next, found.reached());
-        if (found.longer() != null && !watcher.stream.takesRead(heldBytes(found.longer()))) {
+        if (found.longer() != null && !watcher.stream.flow.takesRead(heldBytes(found.longer()))) {
             watcher.stream.lags(watcher);
         } else if (found.longer() != null) {
             watcher.seen = Math.max(watcher.seen, revision);

@@ -364,7 +364,7 @@ public final class WatchShard {
         if (payload == RecentBatch.TOO_LONG) {
             watcher.next = at;
             late.add(watcher);
-        } else if (!watcher.stream.roomFor(payload.eventBytes())) {
+        } else if (!watcher.stream.flow.roomFor(payload.eventBytes())) {
             watcher.next = payload.firstRevision;
             watcher.stream.lags(watcher);
         } else {

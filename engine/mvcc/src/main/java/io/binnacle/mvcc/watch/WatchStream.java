@@ -38,6 +38,7 @@ public final class WatchStream {
     private static final int WATCHER_BYTES = 384;
 
     final WatchShard shard;
+    final FlowControl flow;
 
     private final WatchSink sink;
     private final WatchGate gate;
@@ -48,7 +49,6 @@ public final class WatchStream {
     /** Watchers that might not be eligible for a progress notification; all others are. */
     private final Set<Watcher> doubtful = new LinkedHashSet<>();
 
-    private final FlowControl flow;
     private long takenBytes;
     private long nextId;
     private boolean resumes;
@@ -101,7 +101,7 @@ public final class WatchStream {
             return;
         }
         if (answer != null && !endsWith(answer)) return;
-        for (int left = limits.turnSteps(); !closed && !lagging.isEmpty() && room(); left--) {
+        for (int left = limits.turnSteps(); !closed && !lagging.isEmpty() && flow.room(); left--) {
             if (left == 0) {
                 goOnLater();
                 return;
@@ -144,7 +144,8 @@ public final class WatchStream {
             List<Watcher> all = closed ? List.of() : List.copyOf(watchers.values());
             for (Watcher watcher : all) {
                 if (closed || watcher.is(State.COMPACTED) || !isAllowed(watcher)) continue;
-                if (watcher.progressNotify && !watcher.sent && shard.reports(watcher) && room()) report(watcher.id);
+                if (watcher.progressNotify && !watcher.sent && shard.reports(watcher) && flow.room())
+                    report(watcher.id);
                 watcher.sent = false;
             }
         });
@@ -288,7 +289,7 @@ public final class WatchStream {
      */
     void report() {
         reportAsked = false;
-        if (!closed && isWatching() && room() && allReport()) report(ALL_WATCHERS);
+        if (!closed && isWatching() && flow.room() && allReport()) report(ALL_WATCHERS);
         if (reportAskedAgain) {
             reportAskedAgain = false;
             askReport();
@@ -339,22 +340,7 @@ public final class WatchStream {
         }
     }
 
-    /** Whether the client or the transport's buffer can accept another response. */
-    boolean room() {
-        return flow.room();
-    }
-
-    /** The same for a response of this size. */
-    boolean roomFor(long bytes) {
-        return flow.roomFor(bytes);
-    }
-
-    /** See {@link FlowControl#takesRead}. */
-    boolean takesRead(long bytes) {
-        return flow.takesRead(bytes);
-    }
-
-    /** Sends events; to be called only after {@link #roomFor} or {@link #takesRead} has agreed. */
+    /** Sends events; to be called only after {@link #flow} has found room for them. */
     void send(Watcher watcher, Payload payload) {
         watcher.sent = true;
         long began = shard.nanoTime();
