@@ -108,7 +108,7 @@ public final class RangeBody implements ResponseBody {
             if (!each.read().readableIn(newer)) return false;
         }
         MvccView before = state.view();
-        if (newer != before) {
+        if (!newer.equals(before)) {
             Check.that(newer.acquire(), "the view is already released");
             state.moveTo(newer);
             if (pairs != null && !partEnded) pairs.moved();
