@@ -30,9 +30,7 @@ public interface Backend extends AutoCloseable {
      * Sets a key of {@link Bucket#KEY} like {@link #put}, for an entry with very many of them. Neither the buffer nor
      * the commit keeps the value's bytes.
      */
-    default void putLazily(Bytes revisionKey, LazyValue value) {
-        put(Bucket.KEY, revisionKey, value.bytes());
-    }
+    void putLazily(Bytes revisionKey, LazyValue value);
 
     /** Removes a key. A missing key is not an error. */
     void delete(Bucket bucket, Bytes key);
@@ -88,11 +86,7 @@ public interface Backend extends AutoCloseable {
      * @return true if this backend took over the file held by {@code opened}; false if {@code file} had become a
      *     different file and was opened afresh
      */
-    default boolean replace(Path file, Backend opened, Object fileKey) {
-        opened.close();
-        replace(file);
-        return false;
-    }
+    boolean replace(Path file, Backend opened, Object fileKey);
 
     /**
      * The agent that commits buffers to the file and syncs them. It throws once on a disk failure, and commits nothing
@@ -134,37 +128,26 @@ public interface Backend extends AutoCloseable {
      * then refresh it, since the old state's pages and buffers are retained until its last view is released. Always 0
      * if views are not backed by a file. Thread-safe.
      */
-    default long fileStates() {
-        return 0;
-    }
+    long fileStates();
 
     /** The bytes in pages of the file that have no checksum yet. Thread-safe. */
-    default long unsummedBytes() {
-        return 0;
-    }
+    long unsummedBytes();
 
     /** The damaged page that a reader or the scrub has met last, until a whole pass finds none. Thread-safe. */
-    default @Nullable BoltException damage() {
-        return null;
-    }
+    @Nullable
+    BoltException damage();
 
     /** Commit timings. */
     BackendCounts counts();
 
     /** The number of file states being read, including the newest. Thread-safe. */
-    default int openStates() {
-        return 1;
-    }
+    int openStates();
 
     /** The number of checkpoints that are open, each of which pins a state of the file. Thread-safe. */
-    default int openCheckpoints() {
-        return 0;
-    }
+    int openCheckpoints();
 
     /** Whether defragmentation is in progress. Thread-safe. */
-    default boolean defragmenting() {
-        return false;
-    }
+    boolean defragmenting();
 
     /**
      * Reads all pairs of {@link Bucket#KEY} in order, while nothing is written. A file's free pages are found in the

@@ -53,14 +53,10 @@ public interface BackendView {
      * with a damaged page counts as wholly cold: a request then loads its values first, and so meets the damage before
      * its response has begun or its write is in the log.
      */
-    default boolean isCold() {
-        return false;
-    }
+    boolean isCold();
 
     /** Whether the value of a revision can be read without waiting for the disk. */
-    default boolean isCached(long main, long sub) {
-        return true;
-    }
+    boolean isCached(long main, long sub);
 
     /** Receives the pairs of a scan. */
     @FunctionalInterface

@@ -2,6 +2,7 @@ package io.binnacle.backend;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.bolt.BoltException;
 import io.binnacle.io.Agent;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,6 +43,11 @@ public final class ModelBackend implements Backend {
     public synchronized void put(Bucket bucket, Bytes key, Bytes value) {
         Check.that(!key.isEmpty() && key.length() <= KEY_BYTES_MAX, "a key of %d bytes cannot be stored", key.length());
         write(new Write(bucket, key, value));
+    }
+
+    @Override
+    public void putLazily(Bytes revisionKey, LazyValue value) {
+        put(Bucket.KEY, revisionKey, value.bytes());
     }
 
     @Override
@@ -99,6 +105,11 @@ public final class ModelBackend implements Backend {
 
     @Override
     public void replace(Path file) {
+        throw noFile();
+    }
+
+    @Override
+    public boolean replace(Path file, Backend opened, Object fileKey) {
         throw noFile();
     }
 
@@ -163,6 +174,36 @@ public final class ModelBackend implements Backend {
     @Override
     public BackendCounts counts() {
         return counts;
+    }
+
+    @Override
+    public long fileStates() {
+        return 0;
+    }
+
+    @Override
+    public long unsummedBytes() {
+        return 0;
+    }
+
+    @Override
+    public @Nullable BoltException damage() {
+        return null;
+    }
+
+    @Override
+    public int openStates() {
+        return 1;
+    }
+
+    @Override
+    public int openCheckpoints() {
+        return 0;
+    }
+
+    @Override
+    public boolean defragmenting() {
+        return false;
     }
 
     @Override

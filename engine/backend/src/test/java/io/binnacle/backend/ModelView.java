@@ -63,4 +63,14 @@ final class ModelView implements BackendView {
         Check.that(holds.get() > 0, "read from a released view");
         return Check.present(buckets.get(bucket));
     }
+
+    @Override
+    public boolean isCold() {
+        return false;
+    }
+
+    @Override
+    public boolean isCached(long main, long sub) {
+        return true;
+    }
 }
