@@ -274,7 +274,7 @@ public final class BoltBackend implements Backend {
 
     @Override
     public boolean full() {
-        return queue.uncommittedBytes() >= config.uncommittedBytesMax();
+        return queue.uncommittedBytes() >= config.sizes().uncommittedBytesMax();
     }
 
     @Override

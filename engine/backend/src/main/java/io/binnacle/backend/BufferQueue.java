@@ -112,8 +112,9 @@ final class BufferQueue {
             Check.that(index >= active.lastIndex(), "entry %d ends after entry %d", index, active.lastIndex());
             active.entryEnded(index, term);
             entryOpen = false;
-            boolean handedOver =
-                    active.bytes() >= config.sealBytes() || active.writes() >= config.sealWrites() || isDue(nowNanos);
+            boolean handedOver = active.bytes() >= config.sizes().sealBytes()
+                    || active.writes() >= config.sealWrites()
+                    || isDue(nowNanos);
             wake = handedOver || (!deadlineKnown && !active.isEmpty());
             if (wake) deadlineKnown = true;
             if (handedOver) seal();
@@ -195,7 +196,9 @@ final class BufferQueue {
         List<WriteBuffer> batch = new ArrayList<>();
         long bytes = 0;
         for (WriteBuffer next : sealed) {
-            if (!mayCommit(next) || (!batch.isEmpty() && bytes + next.bytes() > config.commitBytesMax())) break;
+            if (!mayCommit(next)
+                    || (!batch.isEmpty()
+                            && bytes + next.bytes() > config.sizes().commitBytesMax())) break;
             batch.add(next);
             bytes += next.bytes();
             if (!next.checkpoints().isEmpty() || next.isLazy()) break;

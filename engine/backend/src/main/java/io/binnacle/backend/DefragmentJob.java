@@ -159,7 +159,8 @@ public final class DefragmentJob {
             for (int look = 0; look < LOOKS_PER_STEP && !committed; look++) {
                 Bytes bucket = Bucket.byName().get(packBucket).bucketName();
                 writer.fillPercent(bucket, PACK_FILL_PERCENT);
-                PackResult result = writer.pack(bucket, packFrom, Math.ceilDiv(config.defragmentPages(), 4));
+                PackResult result = writer.pack(
+                        bucket, packFrom, Math.ceilDiv(config.sizes().defragmentPages(), 4));
                 if (result.pagesSaved() > 0) {
                     writer.commit();
                     committed = true;
@@ -202,7 +203,7 @@ public final class DefragmentJob {
         nextStepNanos = Long.MIN_VALUE;
         BoltWriter writer = file.begin();
         try {
-            if (!writer.relocate(config.defragmentPages()).finished()) {
+            if (!writer.relocate(config.sizes().defragmentPages()).finished()) {
                 writer.commit();
                 return true;
             }

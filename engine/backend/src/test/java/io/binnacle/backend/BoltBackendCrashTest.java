@@ -101,9 +101,8 @@ class BoltBackendCrashTest {
 
     private BackendConfig config() {
         return BackendConfig.defaults(() -> {}, () -> {}, fatal::add)
-                .withBytes(1 << 20, 2 << 10, 4 << 10)
-                .withInitialMapBytes(0)
-                .withDefragmentPages(4);
+                .with(new BackendConfig.Sizes(1 << 20, 2 << 10, 4 << 10, 4))
+                .withInitialMapBytes(0);
     }
 
     @Test

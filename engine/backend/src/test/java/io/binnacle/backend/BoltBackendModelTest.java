@@ -46,9 +46,8 @@ class BoltBackendModelTest {
         Random random = new Random(seed);
         History history = new History(seed);
         BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, cause -> {})
-                .withBytes(1 << 20, 4 << 10, 16 << 10)
-                .withInitialMapBytes(0)
-                .withDefragmentPages(1 + random.nextInt(20));
+                .with(new BackendConfig.Sizes(1 << 20, 4 << 10, 16 << 10, 1 + random.nextInt(20)))
+                .withInitialMapBytes(0);
         ModelBackend model = new ModelBackend();
         BoltBackend real = BoltBackend.open(disk, database, config, clock, () -> {});
         Deque<Pair> views = new ArrayDeque<>();

@@ -38,7 +38,7 @@ class BoltBackendThreadsTest {
 
     private BoltBackend open(long uncommittedMax) throws IOException, InterruptedException {
         BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, cause -> {})
-                .withBytes(uncommittedMax, 16 << 10, 64 << 10)
+                .with(new BackendConfig.Sizes(uncommittedMax, 16 << 10, 64 << 10, 256))
                 .withInitialMapBytes(0);
         return BoltBackend.open(disk, directory.resolve("db"), config, new SystemClock(), () -> {});
     }

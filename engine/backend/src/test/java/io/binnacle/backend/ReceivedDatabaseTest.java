@@ -32,7 +32,7 @@ class ReceivedDatabaseTest {
     private final List<Throwable> fatal = new ArrayList<>();
     private final BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, fatal::add)
             .withInitialMapBytes(0)
-            .withDefragmentPages(4);
+            .with(new BackendConfig.Sizes(64 << 20, 4 << 20, 8 << 20, 4));
 
     ReceivedDatabaseTest() throws IOException {
         disk.createDirectories(Check.present(DATABASE.getParent()));

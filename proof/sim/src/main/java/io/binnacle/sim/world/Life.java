@@ -110,8 +110,7 @@ public final class Life implements PeerPort {
         this.bounds = host.bounds == null ? Bounds.draw(random) : host.bounds;
         BackendConfig backend = BackendConfig.defaults(
                         waker(MemberThread.COMMITTER), waker(MemberThread.CORE), this::failed)
-                .withBytes(bounds.uncommittedBytes(), sized(64 << 10), sized(128 << 10))
-                .withDefragmentPages(sized(256))
+                .with(new BackendConfig.Sizes(bounds.uncommittedBytes(), sized(64 << 10), sized(128 << 10), sized(256)))
                 .withInitialMapBytes(0);
         MemberWorld around = new MemberWorld(
                 host.disk(),

@@ -174,7 +174,7 @@ public final class SimMember {
     private MemberWorld world(SimDisk disk) {
         SimClock clock = new SimClock(time, 1_700_000_000_000L + time.nanos() / 1_000_000);
         BackendConfig backend = BackendConfig.defaults(() -> {}, () -> {}, fatal::add)
-                .withBytes(1 << 20, 2 << 10, 4 << 10)
+                .with(new BackendConfig.Sizes(1 << 20, 2 << 10, 4 << 10, 256))
                 .withInitialMapBytes(0);
         return alone(disk, clock, random, () -> {}, backend, WalConfig.DEFAULT, Runnable::run, limits);
     }
