@@ -152,12 +152,9 @@ public final class BoltBackend implements Backend {
             }
         }
         if (missing.isEmpty()) return;
-        BoltWriter writer = file.begin();
-        try {
+        try (BoltWriter writer = file.begin()) {
             missing.forEach(writer::createBucket);
             writer.commit();
-        } finally {
-            writer.rollback();
         }
     }
 

@@ -125,8 +125,7 @@ final class Committer implements Agent {
 
     private void write(List<WriteBuffer> batch) {
         long began = clock.nanoTime();
-        BoltWriter writer = generation.file().beginBesideReaders();
-        try {
+        try (BoltWriter writer = generation.file().beginBesideReaders()) {
             prepare(writer);
             for (WriteBuffer buffer : batch) write(writer, buffer);
             WriteBuffer last = batch.getLast();
@@ -139,8 +138,6 @@ final class Committer implements Agent {
             counts.fills().observeNanos(filled - began);
             counts.writes().observeNanos(done - filled);
             counts.commits().observeNanos(done - began);
-        } finally {
-            writer.rollback();
         }
     }
 

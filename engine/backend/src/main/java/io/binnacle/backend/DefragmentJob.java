@@ -153,9 +153,8 @@ public final class DefragmentJob {
         }
         movedAtNanos = now;
         nextStepNanos = Long.MIN_VALUE;
-        BoltWriter writer = file.begin();
         boolean committed = false;
-        try {
+        try (BoltWriter writer = file.begin()) {
             for (int look = 0; look < LOOKS_PER_STEP && !committed; look++) {
                 Bytes bucket = Bucket.byName().get(packBucket).bucketName();
                 writer.fillPercent(bucket, PACK_FILL_PERCENT);
@@ -171,8 +170,6 @@ public final class DefragmentJob {
                     break;
                 }
             }
-        } finally {
-            writer.rollback();
         }
         return committed;
     }
@@ -201,14 +198,11 @@ public final class DefragmentJob {
         }
         heldBack |= file.readerLag() > HARMLESS_LAG;
         nextStepNanos = Long.MIN_VALUE;
-        BoltWriter writer = file.begin();
-        try {
-            if (!writer.relocate(config.sizes().defragmentPages()).finished()) {
+        try (BoltWriter writer = file.begin()) {
+            if (writer.relocate(config.sizes().defragmentPages()) > 0) {
                 writer.commit();
                 return true;
             }
-        } finally {
-            writer.rollback();
         }
         return touch(file);
     }
@@ -225,15 +219,12 @@ public final class DefragmentJob {
      */
     private static boolean touch(BoltFile file) {
         Bytes meta = Bucket.META.bucketName();
-        BoltWriter writer = file.begin();
-        try {
+        try (BoltWriter writer = file.begin()) {
             Bytes index = writer.get(meta, MetaKeys.CONSISTENT_INDEX);
             if (index == null) return false;
             writer.put(meta, MetaKeys.CONSISTENT_INDEX, index);
             writer.commit();
             return true;
-        } finally {
-            writer.rollback();
         }
     }
 

@@ -66,15 +66,12 @@ final class ScrubJob {
     }
 
     private boolean advance(Scrub open) {
-        BoltWriter writer = file.beginBesideReaders();
-        try {
+        try (BoltWriter writer = file.beginBesideReaders()) {
             Committer.prepare(writer);
             int pages = Math.clamp(file.liveBytes() / file.pageSize() / STEPS_MIN, STEP_PAGES_MIN, STEP_PAGES_MAX);
             if (!writer.scrub(open, pages)) return false;
             writer.commit();
             return true;
-        } finally {
-            writer.rollback();
         }
     }
 }

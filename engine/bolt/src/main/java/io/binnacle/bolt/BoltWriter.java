@@ -12,13 +12,13 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file's single write transaction. It must end with {@link #commit()} or {@link #rollback()}; until then, key and
+ * A file's single write transaction. It must end with {@link #commit()} or {@link #close()}; until then, key and
  * value slices are retained rather than copied. Keys are 1 to 32768 bytes long. For one thread at a time.
  *
  * <p>A put costs an in-memory search, plus at most one copy of each touched page per transaction. Keys inserted in
  * ascending order cost one comparison per level.
  */
-public final class BoltWriter {
+public final class BoltWriter implements AutoCloseable {
 
     /** The longest key that the format allows. */
     public static final int KEY_BYTES_MAX = 32768;
@@ -160,8 +160,10 @@ public final class BoltWriter {
      * pages. {@link BoltFile#shrink} truncates the file itself once no meta page or snapshot needs the tail.
      *
      * @param maxPages the maximum number of pages to move, not counting their ancestors
+     * @return the number of pages moved or dropped. After 0, further steps help only once snapshots are closed or data
+     *     is deleted
      */
-    public RelocateResult relocate(int maxPages) {
+    public long relocate(int maxPages) {
         checkOpen();
         Check.that(!changed, "relocate must precede any change in a transaction");
         changed = true;
@@ -171,14 +173,14 @@ public final class BoltWriter {
             hwm = end;
         }
         int moved = rewrite(new Relocation(pages, freelist, base, hwm).choose(maxPages), TxBucket::loadPath);
-        return new RelocateResult(moved, base.hwm(), end);
+        return moved + base.hwm() - end;
     }
 
     /**
      * Runs the next step of a pass; call it before any other change in this transaction.
      *
      * @param pagesMax after how many pages the step ends
-     * @return whether it chose pages without a checksum, which get one if this transaction commits. If not, roll back
+     * @return whether it chose pages without a checksum, which get one if this transaction commits. If not, close it
      */
     public boolean scrub(Scrub pass, int pagesMax) {
         checkOpen();
@@ -234,8 +236,9 @@ public final class BoltWriter {
         file.commit(this);
     }
 
-    /** Discards all changes. Does nothing after a commit or an earlier rollback. */
-    public void rollback() {
+    /** Discards all changes. Does nothing once the transaction has ended. */
+    @Override
+    public void close() {
         if (!open) return;
         open = false;
         undo();

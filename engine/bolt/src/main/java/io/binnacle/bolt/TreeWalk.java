@@ -4,18 +4,13 @@ import io.binnacle.base.Bytes;
 import io.binnacle.io.PageSource;
 import java.util.BitSet;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Visits every page reachable from a root, including nested buckets, parents first. Reaching a page twice counts as
  * corruption, so the walk always terminates. Excessive depth also counts as corruption.
  */
 final class TreeWalk {
-
-    /** Called once per page, which it must not keep. */
-    @FunctionalInterface
-    interface Visitor {
-        void page(Page page);
-    }
 
     private final Pages pages;
     private final long hwm;
@@ -35,17 +30,18 @@ final class TreeWalk {
         this.prefetch = new Prefetch(pages, false);
     }
 
-    void visit(long root, Visitor visitor) {
+    /** Calls the visitor once per page, which it must not keep. */
+    void visit(long root, Consumer<Page> visitor) {
         visit(root, pages.passing(), visitor, 0);
     }
 
     /** Walks one bucket ahead of the others, and passes its pairs on in order. Their memory is reused. */
     void visitPairs(BoltBucket bucket, BiConsumer<Bytes, Bytes> visitor) {
-        Visitor leaves = page -> {
+        Consumer<Page> leaves = page -> {
             if (page.leaf) visitPairs(page, visitor);
         };
         if (bucket.isInline()) {
-            leaves.page(bucket.rootPage());
+            leaves.accept(bucket.rootPage());
         } else {
             visit(bucket.root(), leaves);
         }
@@ -62,7 +58,7 @@ final class TreeWalk {
         }
     }
 
-    private Page visit(long root, PageSource.Reader reader, Visitor visitor, int depth) {
+    private Page visit(long root, PageSource.Reader reader, Consumer<Page> visitor, int depth) {
         if (depth > BoltCursor.DEPTH_MAX) throw BoltException.corrupt(root, "is too deep in the tree");
         Page page = pages.loadPassing(reader, root, hwm);
         for (int at = (int) root; at < root + page.span; at++) {
@@ -70,7 +66,7 @@ final class TreeWalk {
             reached.set(at);
         }
         if (!page.hasChecksum()) unsummed += page.span;
-        visitor.page(page);
+        visitor.accept(page);
         if (!page.leaf) {
             Page child = visit(page.child(0), reader, visitor, depth + 1);
             for (int index = 1; index < page.count; index++) {
@@ -88,7 +84,7 @@ final class TreeWalk {
      * Kept separate because most pages have no buckets, and the walk's hot path is JIT-compiled while everything waits
      * for it.
      */
-    private void visitBuckets(Page page, Visitor visitor, int depth) {
+    private void visitBuckets(Page page, Consumer<Page> visitor, int depth) {
         for (int index = 0; index < page.count; index++) {
             if (!page.isBucket(index)) continue;
             long below = page.memory.getLong(page.valueAt(index));

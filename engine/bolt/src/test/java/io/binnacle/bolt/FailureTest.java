@@ -79,12 +79,12 @@ final class FailureTest {
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> writer.put(BUCKET, Bytes.of(new byte[32769]), Bytes.EMPTY))
                 .isInstanceOf(IllegalArgumentException.class);
-        writer.rollback();
+        writer.close();
         assertThatThrownBy(() -> writer.createBucket(BUCKET)).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(writer::commit).isInstanceOf(IllegalStateException.class);
         BoltWriter next = file.begin();
         assertThat(next.hasBucket(BUCKET)).isFalse();
-        next.rollback();
+        next.close();
     }
 
     @Test

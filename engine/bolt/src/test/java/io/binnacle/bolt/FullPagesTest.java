@@ -107,7 +107,7 @@ final class FullPagesTest {
 
         try (BoltFile file = BoltFile.open(disk, DB, BoltOptions.defaults());
                 BoltSnapshot before = file.snapshot()) {
-            file.begin().rollback(); // finds the free pages
+            file.begin().close(); // finds the free pages
             long liveBytes = file.liveBytes();
             assertThat(file.unsummedBytes()).isGreaterThan(liveBytes * 99 / 100);
             scrub(file);
@@ -123,7 +123,7 @@ final class FullPagesTest {
         for (int damaged = 100; damaged < 104; damaged++) { // on either side of a join
             MemoryDisk disk = fullLeavesOfBbolt(2003, 0.9);
             try (BoltFile file = BoltFile.open(disk, DB, BoltOptions.defaults())) {
-                file.begin().rollback(); // finds the free pages
+                file.begin().close(); // finds the free pages
                 long unsummedBytes = file.unsummedBytes();
                 Check.present(disk.files.get(DB)).bytes[damaged * PAGE] ^= 1;
 
@@ -149,7 +149,7 @@ final class FullPagesTest {
             BoltWriter writer = file.begin();
             writer.fillPercent(KEY, 0.9);
             if (writer.scrub(pass, 20)) writer.commit();
-            writer.rollback();
+            writer.close();
         }
     }
 

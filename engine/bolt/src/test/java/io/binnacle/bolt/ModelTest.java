@@ -61,7 +61,7 @@ final class ModelTest {
         int operations = random.nextInt(random.nextInt(5) == 0 ? 300 : 20);
         for (int each = 0; each < operations; each++) operation(writer, next, random);
         if (random.nextInt(6) == 0) {
-            writer.rollback();
+            writer.close();
             return;
         }
         writer.commit();

@@ -36,16 +36,16 @@ final class RelocationTest {
         long live = file.sizeInUseBytes();
 
         int steps = 0;
-        RelocateResult result;
+        long pages;
         do {
             BoltWriter writer = file.begin();
-            result = writer.relocate(pagesPerStep);
+            pages = writer.relocate(pagesPerStep);
             writer.commit();
             file.shrink(Long.MAX_VALUE);
             assertThat(disk.bytes(DB)).hasSize((int) file.fileBytes());
             if (steps % 50 == 0) BoltFiles.assertHolds(file, KEYS, model);
             assertThat(steps++).as("seed " + seed).isLessThan(5000);
-        } while (!result.finished());
+        } while (pages > 0);
         file.begin().commit();
         file.shrink(Long.MAX_VALUE);
 
@@ -92,7 +92,7 @@ final class RelocationTest {
         for (int key = 0; key < 500; key++) writer.delete(KEYS, Bytes.utf8("%0200d".formatted(key)));
         writer.commit();
         long before = disk.reads();
-        assertThat(file.begin().relocate(16).pagesMoved()).isEqualTo(16);
+        assertThat(file.begin().relocate(16)).isEqualTo(16);
         return disk.reads() - before;
     }
 

@@ -150,7 +150,7 @@ final class Defrag {
             writer.commit();
             progress.add(bytes);
         } finally {
-            writer.rollback();
+            writer.close();
         }
     }
 

@@ -113,8 +113,7 @@ final class Migrate {
     }
 
     private static void store(BoltFile file, StorageVersion version) {
-        BoltWriter writer = file.begin();
-        try {
+        try (BoltWriter writer = file.begin()) {
             writer.createBucket(Bucket.META.bucketName());
             if (version.compareTo(StorageVersion.UNSTORED) > 0) {
                 writer.put(Bucket.META.bucketName(), MetaKeys.STORAGE_VERSION, Bytes.utf8(version.stored()));
@@ -122,8 +121,6 @@ final class Migrate {
                 writer.delete(Bucket.META.bucketName(), MetaKeys.STORAGE_VERSION);
             }
             writer.commit();
-        } finally {
-            writer.rollback();
         }
     }
 }

@@ -87,12 +87,9 @@ final class RestoreSteps {
     }
 
     private static void transaction(BoltFile file, Consumer<BoltWriter> change) {
-        BoltWriter writer = file.begin();
-        try {
+        try (BoltWriter writer = file.begin()) {
             change.accept(writer);
             writer.commit();
-        } finally {
-            writer.rollback();
         }
     }
 }
