@@ -24,32 +24,7 @@ final class Deframer {
     /** An array just over a power of two would occupy twice its size in the collector's regions. */
     private static final int ARRAY_HEADER_BYTES = 32;
 
-    /** Receives the messages. */
-    interface Target {
-        /** A whole message, decompressed. */
-        void message(Bytes message);
-
-        /** The client has finished sending. */
-        void inboundEnd();
-
-        /** The data violates the protocol or a limit; the call fails with this status. */
-        void broken(Status why);
-
-        /** Reports that this many buffered bytes have been consumed. */
-        void consumed(int bytes);
-
-        /**
-         * The call's only message has declared its length. It is read once {@link #admit} is called.
-         *
-         * @param whole whether all of it has arrived
-         */
-        void expects(int bytes, boolean compressed, boolean whole);
-
-        /** Sets the heap bytes that hold undelivered data. */
-        void holds(int bytes);
-    }
-
-    private final Target target;
+    private final GrpcCall call;
     private final int bytesMax;
     private final boolean gzip;
     private final boolean single;
@@ -64,10 +39,10 @@ final class Deframer {
     private int heldBytes; // total size of those copies
     private boolean endSeen;
     private boolean stopped; // nothing more is delivered
-    private boolean busy; // parsing; the target may call back reentrantly
+    private boolean busy; // parsing; the call may ask for more reentrantly
 
-    Deframer(Target target, int bytesMax, boolean gzip, boolean single) {
-        this.target = target;
+    Deframer(GrpcCall call, int bytesMax, boolean gzip, boolean single) {
+        this.call = call;
         this.bytesMax = bytesMax;
         this.gzip = gzip;
         this.single = single;
@@ -82,7 +57,7 @@ final class Deframer {
         for (ByteBuf buffer = held.poll(); buffer != null; buffer = held.poll()) bytes += buffer.readableBytes();
         heldBytes = 0;
         report();
-        if (bytes > 0) target.consumed(bytes);
+        if (bytes > 0) call.consumed(bytes);
     }
 
     /** The bytes that have come and are not read yet. */
@@ -92,12 +67,7 @@ final class Deframer {
 
     private void report() {
         byte[] begun = message;
-        target.holds(heldBytes + (begun == null ? 0 : begun.length));
-    }
-
-    /** Lets the call's only message be read. */
-    void admit() {
-        request(1);
+        call.holds(heldBytes + (begun == null ? 0 : begun.length));
     }
 
     void request(int messages) {
@@ -110,7 +80,7 @@ final class Deframer {
     /**
      * Processes the data of a frame.
      *
-     * @return the number of bytes consumed; the rest are reported to {@link Target#consumed} later
+     * @return the number of bytes consumed; the rest are reported to {@link GrpcCall#consumed} later
      */
     int data(ByteBuf data, boolean end) {
         int length = data.readableBytes();
@@ -141,7 +111,7 @@ final class Deframer {
                 held.poll();
                 heldBytes -= first.capacity();
             }
-            if (left < before) target.consumed(before - left);
+            if (left < before) call.consumed(before - left);
             if (left > 0) return; // no more messages requested
         }
         if (endSeen && !stopped && !busy && held.isEmpty()) end();
@@ -154,7 +124,7 @@ final class Deframer {
             broken(new Status(Code.UNKNOWN, "EOF"));
         } else {
             stopped = true;
-            target.inboundEnd();
+            call.inboundEnd();
         }
     }
 
@@ -190,7 +160,7 @@ final class Deframer {
         declared = true;
         if (single) {
             requested = 0;
-            target.expects(messageLength, flag == 1, messageLength <= in.readableBytes());
+            call.expects(messageLength, flag == 1, messageLength <= in.readableBytes());
         }
         return requested > 0 && !stopped;
     }
@@ -243,11 +213,11 @@ final class Deframer {
             }
         }
         if (single) stop(); // any further data is ignored
-        target.message(whole);
+        call.message(whole);
     }
 
     private void broken(Status why) {
         stop();
-        target.broken(why);
+        call.fail(why);
     }
 }

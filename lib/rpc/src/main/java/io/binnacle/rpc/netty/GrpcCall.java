@@ -23,7 +23,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One gRPC call on one HTTP/2 stream. Owned by the connection's loop. */
-final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Owner, Deframer.Target, ServedStream {
+final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Owner, ServedStream {
 
     static final Status DEADLINE = new Status(Code.DEADLINE_EXCEEDED, "context deadline exceeded");
     static final Status CANCELLED = new Status(Code.CANCELLED, "context canceled");
@@ -211,8 +211,8 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
 
     // Deframer callbacks.
 
-    @Override
-    public void message(Bytes message) {
+    /** A whole message, decompressed. */
+    void message(Bytes message) {
         method.observer().received(message.length());
         if (late()) {
             fail(DEADLINE);
@@ -228,8 +228,8 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
         }
     }
 
-    @Override
-    public void inboundEnd() {
+    /** The client has finished sending. */
+    void inboundEnd() {
         CallReceiver current = receiver;
         if (current == null || ended) return;
         try {
@@ -239,18 +239,17 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
         }
     }
 
-    @Override
-    public void broken(Status why) {
-        fail(why);
-    }
-
-    @Override
-    public void consumed(int bytes) {
+    /** Reports that this many buffered bytes have been consumed. */
+    void consumed(int bytes) {
         connection.windows().consumed(stream, bytes);
     }
 
-    @Override
-    public void expects(int bytes, boolean compressed, boolean whole) {
+    /**
+     * The call's only message has declared its length. It is read once it has its permit.
+     *
+     * @param whole whether all of it has arrived
+     */
+    void expects(int bytes, boolean compressed, boolean whole) {
         int inflatedBytes = compressed
                 ? (int) Math.min(
                         (long) INFLATION_MAX * bytes, connection.config().receiveBytesMax())
@@ -263,11 +262,11 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     private void read(int bytes, boolean whole) {
         if (ended) return;
         if (!whole) connection.windows().expect(stream, bytes);
-        inbound.admit();
+        inbound.request(1);
     }
 
-    @Override
-    public void holds(int bytes) {
+    /** Sets the heap bytes that hold undelivered data. */
+    void holds(int bytes) {
         if (method.method().kind().clientStreams()) input.unread(inbound.heldBytes() > 0);
         input.hold(bytes);
     }
