@@ -336,7 +336,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
                     new Status(
                             Code.UNIMPLEMENTED,
                             "grpc: Decompressor is not installed for grpc-encoding "
-                                    + GoText.quote(request.encodingName())),
+                                    + HttpFields.quote(request.encodingName())),
                     end);
         } else if (request.timeoutNanos() == 0) {
             refuse(stream, "200", contentType, GrpcCall.DEADLINE, end);

@@ -22,8 +22,8 @@ final class GrpcTimeout {
     /** The non-negative timeout in nanoseconds; {@link Long#MAX_VALUE} on overflow. */
     static long parseNanos(CharSequence text) throws Malformed {
         int length = text.length();
-        if (length < 2) throw new Malformed("transport: timeout string is too short: " + GoText.quote(text));
-        if (length > 9) throw new Malformed("transport: timeout string is too long: " + GoText.quote(text));
+        if (length < 2) throw new Malformed("transport: timeout string is too short: " + HttpFields.quote(text));
+        if (length > 9) throw new Malformed("transport: timeout string is too long: " + HttpFields.quote(text));
         TimeUnit unit = switch (text.charAt(length - 1)) {
             case 'H' -> TimeUnit.HOURS;
             case 'M' -> TimeUnit.MINUTES;
@@ -31,13 +31,13 @@ final class GrpcTimeout {
             case 'm' -> TimeUnit.MILLISECONDS;
             case 'u' -> TimeUnit.MICROSECONDS;
             case 'n' -> TimeUnit.NANOSECONDS;
-            default -> throw new Malformed("transport: timeout unit is not recognized: " + GoText.quote(text));
+            default -> throw new Malformed("transport: timeout unit is not recognized: " + HttpFields.quote(text));
         };
         long amount = 0;
         for (int at = 0; at < length - 1; at++) {
             char digit = text.charAt(at);
             if (digit < '0' || digit > '9') {
-                throw new Malformed("strconv.ParseUint: parsing " + GoText.quote(text.subSequence(0, length - 1))
+                throw new Malformed("strconv.ParseUint: parsing " + HttpFields.quote(text.subSequence(0, length - 1))
                         + ": invalid syntax");
             }
             amount = 10 * amount + (digit - '0');

@@ -1,8 +1,10 @@
 package io.binnacle.rpc.netty;
 
+import io.binnacle.base.text.GoQuote;
 import io.binnacle.rpc.Metadata;
 import io.netty.handler.codec.http.HttpHeaderValidationUtil;
 import io.netty.handler.codec.http.HttpHeaders;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /** Validation of HTTP header fields. Pure functions. */
@@ -45,11 +47,11 @@ final class HttpFields {
     }
 
     private static String cleaned(String value) {
-        StringBuilder clean = new StringBuilder(value.length());
-        for (int at = 0; at < value.length(); at++) {
-            char c = value.charAt(at);
-            clean.append(c < ' ' || c == 0x7f ? ' ' : c);
-        }
-        return clean.toString().strip();
+        return value.replaceAll("\\p{Cntrl}", " ").strip();
+    }
+
+    /** Quotes text from the wire, in which one char is one byte, as Go's error messages do. */
+    static String quote(CharSequence text) {
+        return GoQuote.quote(text.toString().getBytes(StandardCharsets.ISO_8859_1));
     }
 }

@@ -47,7 +47,7 @@ final class MethodTable {
         String text = path.toString();
         int slash = text.lastIndexOf('/');
         if (slash < 1 || text.charAt(0) != '/') {
-            return new Status(Code.UNIMPLEMENTED, "malformed method name: " + GoText.quote(text));
+            return new Status(Code.UNIMPLEMENTED, "malformed method name: " + HttpFields.quote(text));
         }
         String service = text.substring(1, slash);
         return new Status(

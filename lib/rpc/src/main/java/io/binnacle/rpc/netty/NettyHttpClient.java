@@ -100,9 +100,9 @@ public final class NettyHttpClient implements HttpClient {
         if (!HttpFields.isWord(hostOf(target))) return "net/url: invalid character in host name";
         for (int at = 0; at < headers.size(); at++) {
             String name = headers.name(at);
-            if (!HttpFields.isName(name)) return "net/http: invalid header field name " + GoText.quote(name);
+            if (!HttpFields.isName(name)) return "net/http: invalid header field name " + HttpFields.quote(name);
             if (!HttpFields.isValue(headers.value(at))) {
-                return "net/http: invalid header field value for " + GoText.quote(name);
+                return "net/http: invalid header field value for " + HttpFields.quote(name);
             }
         }
         return null;

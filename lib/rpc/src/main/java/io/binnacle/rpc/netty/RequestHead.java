@@ -89,7 +89,7 @@ final class RequestHead {
     private void binary(CharSequence name, CharSequence value) {
         int wrongAt = Base64Check.firstWrong(value);
         if (wrongAt >= 0) {
-            malformed("malformed binary metadata " + GoText.quote(value) + " in header " + GoText.quote(name)
+            malformed("malformed binary metadata " + HttpFields.quote(value) + " in header " + HttpFields.quote(name)
                     + ": illegal base64 data at input byte " + wrongAt);
         }
     }
@@ -126,7 +126,7 @@ final class RequestHead {
                     new Status(
                             Code.INVALID_ARGUMENT,
                             "invalid gRPC request content-type "
-                                    + GoText.quote(contentType == null ? "" : contentType)));
+                                    + HttpFields.quote(contentType == null ? "" : contentType)));
         }
         if (malformed != null) return new Refusal("400", new Status(Code.INTERNAL, malformed));
         CharSequence method = headers.method();
@@ -135,7 +135,7 @@ final class RequestHead {
                     "405",
                     new Status(
                             Code.INTERNAL,
-                            "Received a HEADERS frame with :method " + GoText.quote(method == null ? "" : method)
+                            "Received a HEADERS frame with :method " + HttpFields.quote(method == null ? "" : method)
                                     + " which should be POST"));
         }
         return null;
