@@ -104,12 +104,8 @@ final class ClientConnections {
             return;
         }
         if (target.socketFile()) {
-            new Dial(
-                            target,
-                            call,
-                            loop.nanoTime() + connectNanos,
-                            loops.nativeAddress(UnixDomainSocketAddress.of(target.host())))
-                    .next();
+            SocketAddress file = loops.nativeAddress(UnixDomainSocketAddress.of(target.host()));
+            new Dial(target, call, connectNanos, file).next();
             return;
         }
         if (target.port() < 0 || target.port() > PORT_MAX) { // member URLs may contain any number
@@ -118,12 +114,8 @@ final class ClientConnections {
         }
         byte[] literal = NetUtil.createByteArrayFromIpAddressString(target.host());
         if (literal != null) {
-            new Dial(
-                            target,
-                            call,
-                            loop.nanoTime() + connectNanos,
-                            new InetSocketAddress(address(target.host(), literal), target.port()))
-                    .next();
+            SocketAddress server = new InetSocketAddress(address(target.host(), literal), target.port());
+            new Dial(target, call, connectNanos, server).next();
             return;
         }
         lookUp(target, connectNanos, call);
@@ -146,7 +138,7 @@ final class ClientConnections {
                     if (addresses.length == 0) {
                         call.fail("dial tcp: " + found.failure());
                     } else {
-                        new Dial(target, call, loop.nanoTime() + connectNanos, addresses).next();
+                        new Dial(target, call, connectNanos, addresses).next();
                     }
                 }));
     }
@@ -177,10 +169,10 @@ final class ClientConnections {
         private boolean repeated;
         private String failure = ""; // the first address's error
 
-        Dial(HttpTarget target, NettyClientCall call, long deadlineNanos, SocketAddress... addresses) {
+        Dial(HttpTarget target, NettyClientCall call, long connectNanos, SocketAddress... addresses) {
             this.target = target;
             this.call = call;
-            this.deadlineNanos = deadlineNanos;
+            this.deadlineNanos = loop.nanoTime() + connectNanos;
             this.addresses = addresses;
         }
 

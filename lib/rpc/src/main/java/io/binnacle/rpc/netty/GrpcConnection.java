@@ -128,9 +128,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     }
 
     ChannelHandlerContext context() {
-        ChannelHandlerContext present = context;
-        if (present == null) throw new Check.BrokenInvariant("connection is not in a pipeline");
-        return present;
+        return Check.present(context);
     }
 
     // Connection lifecycle.

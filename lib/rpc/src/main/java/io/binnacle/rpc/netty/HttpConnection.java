@@ -111,9 +111,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
     }
 
     ChannelHandlerContext context() {
-        ChannelHandlerContext present = context;
-        if (present == null) throw new Check.BrokenInvariant("connection is not in a pipeline");
-        return present;
+        return Check.present(context);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.binnacle.rpc.netty;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.ByteToMessageDecoder;
@@ -85,7 +86,7 @@ final class ProtocolSniffer extends ByteToMessageDecoder {
         ByteBuf preface = Http2CodecUtil.connectionPrefaceBuf();
         try {
             int common = Math.min(in.readableBytes(), preface.readableBytes());
-            boolean maybePreface = equal(in, preface, common);
+            boolean maybePreface = ByteBufUtil.equals(in, in.readerIndex(), preface, 0, common);
             if (maybePreface && common < preface.readableBytes()) return; // wait for more data
             if (maybePreface && shedding.getAsBoolean()) {
                 awaitRequest(ctx, in, common);
@@ -122,13 +123,6 @@ final class ProtocolSniffer extends ByteToMessageDecoder {
 
     private static void closeIfUndecided(ChannelHandlerContext ctx) {
         if (!ctx.isRemoved()) ctx.close();
-    }
-
-    private static boolean equal(ByteBuf in, ByteBuf preface, int count) {
-        for (int at = 0; at < count; at++) {
-            if (in.getByte(in.readerIndex() + at) != preface.getByte(at)) return false;
-        }
-        return true;
     }
 
     private void line(ChannelHandlerContext ctx, ByteBuf in) {

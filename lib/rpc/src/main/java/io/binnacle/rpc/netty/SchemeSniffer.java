@@ -4,7 +4,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.ByteToMessageDecoder;
-import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -12,7 +11,6 @@ import java.util.function.Consumer;
  * For ports that serve both TLS and plaintext: assumes TLS unless the first byte could start an HTTP/1 request or the
  * HTTP/2 preface.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed close is handled elsewhere
 final class SchemeSniffer extends ByteToMessageDecoder {
 
     private final Consumer<ChannelPipeline> encrypt;
@@ -35,14 +33,5 @@ final class SchemeSniffer extends ByteToMessageDecoder {
         pipeline.remove(this);
         pipeline.fireChannelRead(first); // replay from the head, through the TLS handler
         pipeline.fireChannelReadComplete();
-    }
-
-    @Override
-    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        if (cause instanceof IOException) {
-            ctx.close(); // the client disconnected before sending anything
-        } else {
-            ctx.fireExceptionCaught(cause);
-        }
     }
 }

@@ -13,7 +13,6 @@ import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
 import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -86,11 +85,6 @@ public final class TlsEncryption implements RpcServer.Encryption {
         this.names = new AllowedNames(settings.allowedHostnames(), settings.allowedCommonNames());
         this.context = new ReloadedContext(settings.certificate(), settings.key(), settings.authorities(), this::make);
         context.now(libraries.choose(""));
-    }
-
-    /** Whether BoringSSL is in use. */
-    public static boolean isNative() {
-        return OpenSsl.isAvailable();
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.binnacle.tls.HostNames;
 import io.binnacle.tls.Trust;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.ssl.OpenSsl;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -208,7 +209,7 @@ class TlsTest {
 
     @Test
     void clientsWithoutAGoodCertificateGetTheAlertsOfGo() throws Exception {
-        if (!TlsEncryption.isNative()) throw Skip.absent("BoringSSL; the JDK's TLS sends other alerts");
+        if (!OpenSsl.isAvailable()) throw Skip.absent("BoringSSL; the JDK's TLS sends other alerts");
         serve(settings(true, null, List.of()));
 
         assertThat(complaint(null, "TLSv1.3")).contains("certificate_required");
@@ -227,7 +228,7 @@ class TlsTest {
 
     @Test
     void onlyAllowedNamesAreServed() throws Exception {
-        if (!TlsEncryption.isNative()) throw Skip.absent("BoringSSL; the JDK's TLS sends other alerts");
+        if (!OpenSsl.isAvailable()) throw Skip.absent("BoringSSL; the JDK's TLS sends other alerts");
         serve(settings(true, null, List.of("bob.example", "x")));
 
         assertThat(complaint(make(ALICE, authority))).contains("bad_certificate");
