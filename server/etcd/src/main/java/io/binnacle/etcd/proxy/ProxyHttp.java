@@ -35,9 +35,9 @@ final class ProxyHttp {
     /** The proxy's own metrics: the cache and watch coalescing under etcd's names, then the others and the process. */
     static Series series(GrpcProxy proxy, Series.Family... others) {
         Series series = new Series();
-        series.gauge("etcd_grpc_proxy_cache_hits_total", "Total number of cache hits", proxy::cacheHits);
-        series.gauge("etcd_grpc_proxy_cache_keys_total", "Total number of keys/ranges cached", proxy::cacheSize);
-        series.gauge("etcd_grpc_proxy_cache_misses_total", "Total number of cache misses", proxy::cacheMisses);
+        series.gauge("etcd_grpc_proxy_cache_hits_total", "Total number of cache hits", proxy.cache()::hits);
+        series.gauge("etcd_grpc_proxy_cache_keys_total", "Total number of keys/ranges cached", proxy.cache()::size);
+        series.gauge("etcd_grpc_proxy_cache_misses_total", "Total number of cache misses", proxy.cache()::misses);
         series.gauge(
                 "etcd_grpc_proxy_watchers_coalescing_total",
                 "Total number of current watchers coalescing",

@@ -127,21 +127,13 @@ public final class GrpcProxy implements AutoCloseable {
         }
     }
 
-    public long cacheHits() {
-        return cache.hits();
-    }
-
-    public long cacheMisses() {
-        return cache.misses();
+    public RangeCache cache() {
+        return cache;
     }
 
     /** The number of linearizable reads served without contacting the cluster. */
     long heldReads() {
         return leasing.answered();
-    }
-
-    public int cacheSize() {
-        return cache.size();
     }
 
     /** The number of client watchers that need no upstream watcher of their own. */

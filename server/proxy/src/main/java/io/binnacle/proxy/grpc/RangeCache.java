@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Caches read responses for clients that accept stale data. Writes through this proxy invalidate entries; other writes
  * become visible within {@link #AGE_NANOS_MAX}. Thread-safe.
  */
-final class RangeCache {
+public final class RangeCache {
 
     static final int ENTRIES_MAX = 2048;
     static final long AGE_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
@@ -138,15 +138,15 @@ final class RangeCache {
         bytes = 0;
     }
 
-    synchronized int size() {
+    public synchronized int size() {
         return entries.size();
     }
 
-    long hits() {
+    public long hits() {
         return hits.sum();
     }
 
-    long misses() {
+    public long misses() {
         return misses.sum();
     }
 }

@@ -82,7 +82,7 @@ class GrpcProxyTest {
                         .take())
                 .isNotNull();
         assertThat(read(proxy, true, Map.of())).isEqualTo(history.revision());
-        assertThat(proxy.proxy().cacheHits()).isEqualTo(2);
+        assertThat(proxy.proxy().cache().hits()).isEqualTo(2);
     }
 
     @Test
