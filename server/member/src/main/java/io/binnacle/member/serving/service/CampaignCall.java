@@ -13,7 +13,6 @@ import io.binnacle.api.v3electionpb.CampaignResponse;
 import io.binnacle.api.v3electionpb.LeaderKey;
 import io.binnacle.member.serving.admission.RefusalStatus;
 import io.binnacle.rpc.Call;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One Campaign call: creates a key with the candidate's value, then waits until it is the oldest. A caller that cancels
@@ -24,8 +23,6 @@ final class CampaignCall {
     private final InnerCalls calls;
     private final Call call;
     private final Candidacy queue;
-    /** The caller's key while it is waiting; null before and after. */
-    private @Nullable LeaderKey waiting;
 
     private CampaignCall(InnerCalls calls, Call call, ByteString name) {
         this.calls = calls;
@@ -36,7 +33,7 @@ final class CampaignCall {
     /** Responds past the wrapper, as {@link LockCall#begin} does. */
     static void begin(InnerCalls calls, UnaryCall call, CampaignRequest request) {
         CampaignCall campaign = new CampaignCall(calls, call.delegate(), request.getName());
-        call.onEnd(campaign::resign);
+        call.onEnd(campaign.queue::leave);
         campaign.queue.withLease(request.getLease(), lease -> campaign.enter(request, lease));
     }
 
@@ -82,25 +79,12 @@ final class CampaignCall {
     }
 
     private void await(LeaderKey own, ResponseHeader header) {
-        waiting = own;
         queue.awaitTurn(
                 own.getKey(),
                 own.getRev(),
-                unused -> {
-                    waiting = null;
-                    call.reply(Services.encode(
-                            CampaignResponse.newBuilder().setHeader(header).setLeader(own)));
-                },
-                () -> {
-                    waiting = null;
-                    call.finish(RefusalStatus.ELECTION_NOT_LEADER);
-                });
-    }
-
-    private void resign() {
-        queue.leaveWatch();
-        if (waiting == null) return;
-        calls.cleanUp(call, "etcdserverpb.KV/Txn", ElectionService.resignation(waiting));
-        waiting = null;
+                () -> calls.cleanUp(call, "etcdserverpb.KV/Txn", ElectionService.resignation(own)),
+                unused -> call.reply(Services.encode(
+                        CampaignResponse.newBuilder().setHeader(header).setLeader(own))),
+                RefusalStatus.ELECTION_NOT_LEADER);
     }
 }

@@ -15,8 +15,12 @@ import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
+import io.binnacle.api.mvccpb.Event.EventType;
+import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.Call;
+import io.binnacle.rpc.Status;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +38,10 @@ final class Candidacy {
     private final Call call;
     private final ByteString prefix;
     private final Consumer<String> failure;
-    private InnerCalls.@Nullable InnerStream watch;
+    /** Cancels the watch; null if there is none. */
+    private @Nullable Runnable watch;
+    /** Removes the caller's key while it is waiting; null before and after. */
+    private @Nullable Runnable withdrawal;
 
     /** Creates a call's candidacy under {@code name/}. {@code failure} receives any error message and ends the call. */
     Candidacy(InnerCalls calls, Call call, ByteString name, Consumer<String> failure) {
@@ -113,57 +120,71 @@ final class Candidacy {
 
     /**
      * Waits until the caller's key, created at the given revision, is the oldest. Finally checks that the same key
-     * still exists, since its lease may have ended in the meantime. If it does not, {@code lost} runs and there is
-     * nothing to clean up.
+     * still exists, since its lease may have ended in the meantime. If it does not, the call ends with {@code lost} and
+     * there is nothing to clean up.
+     *
+     * @param withdraw removes the key, if the caller {@linkplain #leave leaves} before
      */
-    void awaitTurn(ByteString key, long created, Consumer<ResponseHeader> then, Runnable lost) {
+    void awaitTurn(ByteString key, long created, Runnable withdraw, Consumer<ResponseHeader> then, Status lost) {
+        withdrawal = withdraw;
         RangeRequest newestBefore = queue().setSortOrder(RangeRequest.SortOrder.DESCEND)
                 .setMaxCreateRevision(created - 1)
                 .build();
         range(newestBefore, found -> {
             if (found.getKvsCount() > 0) {
-                awaitDeletion(
-                        found.getKvs(0).getKey(),
-                        found.getHeader().getRevision(),
-                        () -> awaitTurn(key, created, then, lost));
+                // A compaction that overtakes the watch may hide the deletion.
+                Runnable again = () -> awaitTurn(key, created, withdraw, then, lost);
+                ByteString before = found.getKvs(0).getKey();
+                long from = found.getHeader().getRevision();
+                awaitEvent(EventType.DELETE, before, ByteString.EMPTY, from, (response, pair) -> again.run(), again);
                 return;
             }
             range(RangeRequest.newBuilder().setKey(key).build(), own -> {
+                withdrawal = null;
                 if (own.getKvsCount() > 0 && own.getKvs(0).getCreateRevision() == created) {
                     then.accept(own.getHeader());
                 } else {
-                    lost.run();
+                    call.finish(lost);
                 }
             });
         });
     }
 
-    /** Continues once the key is deleted, or may have been because a compaction overtook the watch. */
-    private void awaitDeletion(ByteString key, long from, Runnable then) {
-        WatchCreateRequest create = WatchCreateRequest.newBuilder()
-                .setKey(key)
-                .setStartRevision(from)
-                .build();
-        watch(
-                create,
-                events -> {
-                    for (Event event : events.getEventsList()) {
-                        if (event.getType() != Event.EventType.DELETE) continue;
-                        leaveWatch();
-                        then.run();
-                        return;
-                    }
-                },
-                then,
-                failure);
+    /** Gives up the wait for a turn, if there is one. */
+    void leave() {
+        leaveWatch();
+        Runnable withdraw = withdrawal;
+        withdrawal = null;
+        if (withdraw != null) withdraw.run();
+    }
+
+    /** Like {@link #watch}, but ends at the first event of a type. */
+    void awaitEvent(
+            EventType type,
+            ByteString key,
+            ByteString end,
+            long from,
+            BiConsumer<WatchResponse, KeyValue> then,
+            Runnable compacted) {
+        Consumer<WatchResponse> events = response -> {
+            for (Event event : response.getEventsList()) {
+                if (event.getType() != type) continue;
+                leaveWatch();
+                then.accept(response, event.getKv());
+                return;
+            }
+        };
+        watch(key, end, from, events, compacted);
     }
 
     /**
      * Starts a watch; only one may be active at a time. Unless {@link #leaveWatch} is called first, it ends with
      * exactly one callback: {@code compacted} if a compaction overtook it and the state must be read again, or
-     * {@code lost} with the reason for any other failure.
+     * the candidacy's failure for any other reason.
      */
-    void watch(WatchCreateRequest create, Consumer<WatchResponse> events, Runnable compacted, Consumer<String> lost) {
+    void watch(ByteString key, ByteString end, long from, Consumer<WatchResponse> events, Runnable compacted) {
+        var create =
+                WatchCreateRequest.newBuilder().setKey(key).setRangeEnd(end).setStartRevision(from);
         WatchRequest request =
                 WatchRequest.newBuilder().setCreateRequest(create).build();
         call.releaseRequest(); // the wait is for another client, which may need that memory
@@ -176,7 +197,7 @@ final class Candidacy {
                     if (response.getCanceled()) {
                         leaveWatch();
                         if (response.getCompactRevision() == 0) {
-                            lost.accept(response.getCancelReason());
+                            failure.accept(response.getCancelReason());
                         } else if (!call.ended()) {
                             compacted.run();
                         }
@@ -184,12 +205,12 @@ final class Candidacy {
                         events.accept(response);
                     }
                 },
-                status -> lost.accept(status.message()));
+                status -> failure.accept(status.message()));
     }
 
     /** Ends the watch, if there is one. */
     void leaveWatch() {
-        if (watch != null) watch.cancel();
+        if (watch != null) watch.run();
         watch = null;
     }
 }

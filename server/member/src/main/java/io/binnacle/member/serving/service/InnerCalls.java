@@ -56,30 +56,24 @@ final class InnerCalls {
         if (!call.ended()) receiver.message(Bytes.of(request.toByteArray()));
     }
 
-    /** An open stream, confined to its outer call's event loop. */
-    record InnerStream(InnerCall call, CallReceiver receiver) {
-
-        /** Cancels the stream. No further callbacks run. */
-        void cancel() {
-            if (call.cancel()) receiver.cancelled(RefusalStatus.CONTEXT_CANCELED);
-        }
-    }
-
     /**
      * Opens a stream with one request. {@code messages} receives the responses, and {@code ended} the final status
      * unless the stream is cancelled.
+     *
+     * @return cancels the stream, on the event loop of {@code outer}. No further callbacks run
      */
-    InnerStream stream(Call outer, String method, Message request, Consumer<Bytes> messages, Consumer<Status> ended) {
+    Runnable stream(Call outer, String method, Message request, Consumer<Bytes> messages, Consumer<Status> ended) {
         InnerCall call = new InnerCall(outer, method, messages, ended);
         CallReceiver receiver = start(call, method);
-        InnerStream stream = new InnerStream(call, receiver);
         Bytes first = Bytes.of(request.toByteArray());
         outer.loop()
                 .execute(
                         () -> { // deferred until the caller has the stream handle
                             if (!call.ended()) receiver.message(first);
                         });
-        return stream;
+        return () -> {
+            if (call.cancel()) receiver.cancelled(RefusalStatus.CONTEXT_CANCELED);
+        };
     }
 
     private CallReceiver start(InnerCall call, String method) {

@@ -13,7 +13,6 @@ import io.binnacle.api.v3lockpb.LockRequest;
 import io.binnacle.api.v3lockpb.LockResponse;
 import io.binnacle.member.serving.admission.RefusalStatus;
 import io.binnacle.rpc.Call;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One Lock call: adds a key to the queue, then waits until it is the oldest. The key is removed if the caller cancels
@@ -24,8 +23,6 @@ final class LockCall {
     private final InnerCalls calls;
     private final Call call;
     private final Candidacy queue;
-    /** The caller's key while it is waiting; null before and after. */
-    private @Nullable ByteString waiting;
 
     private LockCall(InnerCalls calls, Call call, ByteString name) {
         this.calls = calls;
@@ -36,7 +33,7 @@ final class LockCall {
     /** Responds past the wrapper, which would log each long wait as slow. So that tells only of a cancellation. */
     static void begin(InnerCalls calls, UnaryCall call, LockRequest request) {
         LockCall lock = new LockCall(calls, call.delegate(), request.getName());
-        call.onEnd(lock::leave);
+        call.onEnd(lock.queue::leave);
         lock.queue.withLease(request.getLease(), lock::enter);
     }
 
@@ -68,18 +65,9 @@ final class LockCall {
             reply(entered.getHeader(), key);
             return;
         }
-        waiting = key;
-        queue.awaitTurn(
-                key,
-                mine,
-                header -> {
-                    waiting = null;
-                    reply(header, key);
-                },
-                () -> {
-                    waiting = null;
-                    call.finish(RefusalStatus.SESSION_EXPIRED);
-                });
+        DeleteRangeRequest delete = DeleteRangeRequest.newBuilder().setKey(key).build();
+        Runnable withdraw = () -> calls.cleanUp(call, "etcdserverpb.KV/DeleteRange", delete);
+        queue.awaitTurn(key, mine, withdraw, header -> reply(header, key), RefusalStatus.SESSION_EXPIRED);
     }
 
     private void reply(ResponseHeader header, ByteString key) {
@@ -87,16 +75,7 @@ final class LockCall {
     }
 
     private void fail(String text) {
-        leave();
+        queue.leave();
         call.finish(RefusalStatus.unknown(text));
-    }
-
-    private void leave() {
-        queue.leaveWatch();
-        if (waiting == null) return;
-        DeleteRangeRequest delete =
-                DeleteRangeRequest.newBuilder().setKey(waiting).build();
-        waiting = null;
-        calls.cleanUp(call, "etcdserverpb.KV/DeleteRange", delete);
     }
 }

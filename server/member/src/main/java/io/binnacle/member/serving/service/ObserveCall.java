@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.ResponseHeader;
-import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
@@ -16,6 +15,7 @@ import io.binnacle.member.serving.admission.RefusalStatus;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.Status;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,25 +76,11 @@ final class ObserveCall implements CallReceiver {
 
     /** With no leader, the first key put under the prefix belongs to the next one. */
     private void awaitFirst(Candidacy at, long revision) {
-        WatchCreateRequest create = WatchCreateRequest.newBuilder()
-                .setKey(at.prefix())
-                .setRangeEnd(at.first().getRangeEnd())
-                .setStartRevision(revision)
-                .build();
-        at.watch(
-                create,
-                response -> {
-                    for (Event event : response.getEventsList()) {
-                        if (event.getType() != Event.EventType.PUT) continue;
-                        at.leaveWatch();
-                        KeyValue leader = event.getKv();
-                        tell(atRevision(response, leader), leader);
-                        follow(at, leader.getKey(), leader.getModRevision() + 1);
-                        return;
-                    }
-                },
-                () -> look(at),
-                lost -> call.finish(Status.OK));
+        BiConsumer<WatchResponse, KeyValue> elected = (response, leader) -> {
+            tell(atRevision(response, leader), leader);
+            follow(at, leader.getKey(), leader.getModRevision() + 1);
+        };
+        at.awaitEvent(Event.EventType.PUT, at.prefix(), at.first().getRangeEnd(), revision, elected, () -> look(at));
     }
 
     private void follow(Candidacy at, ByteString key, long revision) {
@@ -104,11 +90,7 @@ final class ObserveCall implements CallReceiver {
             paused = true; // resumes when the client reads
             return;
         }
-        WatchCreateRequest create = WatchCreateRequest.newBuilder()
-                .setKey(key)
-                .setStartRevision(revision)
-                .build();
-        at.watch(create, response -> changed(at, response), () -> look(at), lost -> call.finish(Status.OK));
+        at.watch(key, ByteString.EMPTY, revision, response -> changed(at, response), () -> look(at));
     }
 
     private void changed(Candidacy at, WatchResponse response) {

@@ -15,6 +15,7 @@ import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.api.v3electionpb.LeaderRequest;
 import io.binnacle.base.Bytes;
 import io.binnacle.member.replication.ports.SimMember;
+import io.binnacle.member.serving.admission.RefusalStatus;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.MessageBody;
@@ -86,8 +87,9 @@ class CandidacyTest {
                         .awaitTurn(
                                 OWN,
                                 5,
+                                () -> heard.add("withdrawn"),
                                 header -> heard.add("its turn at " + header.getRevision()),
-                                () -> heard.add("lost")));
+                                RefusalStatus.SESSION_EXPIRED));
         TestCall.of(List.of(waits), waits.path(), Metadata.EMPTY, Bytes.EMPTY);
         revision = 9;
 
