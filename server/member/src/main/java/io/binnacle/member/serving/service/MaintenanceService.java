@@ -196,15 +196,7 @@ public final class MaintenanceService {
         inTurn(call, end -> {
             boolean taken = services.member()
                     .database()
-                    .checkpoint(held -> offload.run(call.loop().elsewhere(() -> {
-                        try {
-                            answerHash(call, held);
-                        } catch (RuntimeException failed) {
-                            new DamageReply(services, call).sendFor(failed);
-                        } finally {
-                            end.run();
-                        }
-                    })));
+                    .checkpoint(held -> hashElsewhere(call, end, () -> answerHash(call, held)));
             if (taken) return;
             call.loop().execute(() -> Services.refuse(call, Refusal.TOO_MANY_REQUESTS));
             end.run();
@@ -221,6 +213,19 @@ public final class MaintenanceService {
             }
         });
         if (!taken) Services.refuse(call, Refusal.TOO_MANY_REQUESTS);
+    }
+
+    /** Runs a hash off the event loop, and then ends its turn. */
+    private void hashElsewhere(UnaryCall call, Runnable end, Runnable hash) {
+        offload.run(call.loop().elsewhere(() -> {
+            try {
+                hash.run();
+            } catch (RuntimeException failed) {
+                new DamageReply(services, call).sendFor(failed);
+            } finally {
+                end.run();
+            }
+        }));
     }
 
     private void answerHash(UnaryCall call, ClientCheckpoint held) {
@@ -250,16 +255,10 @@ public final class MaintenanceService {
         if (!services.administers(call)) return;
         inTurn(
                 call,
-                end -> offload.run(call.loop().elsewhere(() -> {
-                    try {
-                        HashAnswer answer = services.member().database().hash(request.getRevision(), call::wanted);
-                        if (answer != null) call.loop().execute(() -> answerHashKv(call, answer));
-                    } catch (RuntimeException failed) {
-                        new DamageReply(services, call).sendFor(failed);
-                    } finally {
-                        end.run();
-                    }
-                })));
+                end -> hashElsewhere(call, end, () -> {
+                    HashAnswer answer = services.member().database().hash(request.getRevision(), call::wanted);
+                    if (answer != null) call.loop().execute(() -> answerHashKv(call, answer));
+                }));
     }
 
     private void answerHashKv(Call call, HashAnswer answer) {
