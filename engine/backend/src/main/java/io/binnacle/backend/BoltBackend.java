@@ -152,12 +152,9 @@ public final class BoltBackend implements Backend {
             }
         }
         if (missing.isEmpty()) return;
-        BoltWriter writer = file.begin();
-        try {
+        try (BoltWriter writer = file.begin()) {
             missing.forEach(writer::createBucket);
             writer.commit();
-        } finally {
-            writer.rollback();
         }
     }
 
@@ -274,7 +271,7 @@ public final class BoltBackend implements Backend {
 
     @Override
     public boolean full() {
-        return queue.uncommittedBytes() >= config.uncommittedBytesMax();
+        return queue.uncommittedBytes() >= config.sizes().uncommittedBytesMax();
     }
 
     @Override

@@ -133,11 +133,6 @@ public final class KvExecutor {
         return bytes;
     }
 
-    /** Like {@link #read(MvccView, Op, BooleanSupplier)}, but cannot be cancelled. */
-    public static Outcome read(MvccView view, Op request) {
-        return read(view, request, () -> true);
-    }
-
     /**
      * Executes a range, or a transaction that is {@linkplain RequestCheck#readOnly read-only}. A large response
      * acquires its own reference to the view and releases it when closed.
@@ -157,7 +152,7 @@ public final class KvExecutor {
                 && !request.countOnly()
                 && !request.keysOnly()
                 && request.limit() >= 0
-                && !RequestCheck.filtered(request);
+                && !request.isFiltered();
         ResponseBody single = plainGet ? get(state, request) : null;
         if (single != null) return Outcome.Done.read(state.revision(), single);
         List<RangeBody.Part> parts = List.of(new RangeBody.Part(Bytes.EMPTY, RangeRead.of(state, request)));

@@ -1,7 +1,6 @@
 package io.binnacle.mvcc;
 
 import io.binnacle.backend.Backend;
-import io.binnacle.backend.BackendView;
 import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
@@ -9,7 +8,6 @@ import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.io.ReadAhead;
 import io.binnacle.io.Waker;
-import io.binnacle.mvcc.index.IndexView;
 import io.binnacle.mvcc.index.KeyIndex;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -47,22 +45,15 @@ public final class MvccStore {
         this.compaction = new CompactionWork(index, backend, config, hashes, progress);
     }
 
-    /** Restores the store on the calling thread, without reading ahead. */
-    public static MvccStore restore(Backend backend, MvccConfig config, ObjLongConsumer<Bytes> attachments) {
-        return restore(backend, config, attachments, ReadAhead.BY_TURNS);
-    }
-
     /**
      * Rebuilds the index in one scan of the backend's {@code key} bucket. A scheduled but unfinished compaction is
      * resumed: its revision is treated as compacted immediately, and its job waits for {@link #compactor}.
      *
      * @param attachments gets each leased key with the lease recorded in its latest value, which may not exist
-     * @param ahead the read-ahead strategy for a large store
      * @throws IllegalStateException if the bucket contains something that is not a revision
      */
-    public static MvccStore restore(
-            Backend backend, MvccConfig config, ObjLongConsumer<Bytes> attachments, ReadAhead ahead) {
-        return restore(backend, config, attachments, StoredKeys.read(backend, ahead, config.limits()));
+    public static MvccStore restore(Backend backend, MvccConfig config, ObjLongConsumer<Bytes> attachments) {
+        return restore(backend, config, attachments, StoredKeys.read(backend, ReadAhead.BY_TURNS, config.limits()));
     }
 
     /** Restores the store from keys already read from the backend, or from the file it currently uses. */
@@ -80,11 +71,6 @@ public final class MvccStore {
     /** Revisions below this one are unreadable; -1 if the store was never compacted. */
     public long compactRevision() {
         return compactRevision;
-    }
-
-    /** The number of keys in the index, including deleted keys not yet compacted. Used for metrics. */
-    public int keys() {
-        return index.keys();
     }
 
     /**
@@ -229,36 +215,14 @@ public final class MvccStore {
         if (at > view.revision()) return new HashAnswer.Refused(KvRefusal.FUTURE_REVISION);
         long resolved = at == 0 ? view.revision() : at;
         KvHash hash = new KvHash(view.compactRevision(), resolved, false);
-        HashedRecords records = new HashedRecords(view, hash, wanted);
-        view.backend().pass(Bucket.KEY, KvHash.BEGIN, KvHash.end(resolved), records);
-        if (records.unwanted) return null;
+        ViewReads state = new ViewReads(view, wanted);
+        boolean[] goesOn = {true};
+        view.backend().pass(Bucket.KEY, KvHash.BEGIN, KvHash.end(resolved), (key, record) -> {
+            hash.add(view.index(), key, record);
+            goesOn[0] = state.visited();
+            return goesOn[0];
+        });
+        if (!goesOn[0]) return null;
         return new HashAnswer.Hash(hash.value(), resolved, view.compactRevision(), view.revision());
-    }
-
-    /** Adds records to a hash until cancelled. */
-    private static final class HashedRecords implements BackendView.ScanVisitor {
-        private final IndexView index;
-        private final int stepRecords;
-        private final KvHash hash;
-        private final BooleanSupplier wanted;
-        private int sinceAsked;
-        private boolean unwanted;
-
-        HashedRecords(MvccView view, KvHash hash, BooleanSupplier wanted) {
-            this.index = view.index();
-            this.stepRecords = view.limits().turnKeys();
-            this.hash = hash;
-            this.wanted = wanted;
-        }
-
-        @Override
-        public boolean accept(Bytes key, Bytes value) {
-            hash.add(index, key, value);
-            if (++sinceAsked == stepRecords) {
-                sinceAsked = 0;
-                unwanted = !wanted.getAsBoolean();
-            }
-            return !unwanted;
-        }
     }
 }

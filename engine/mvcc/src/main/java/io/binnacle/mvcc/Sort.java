@@ -98,7 +98,7 @@ public final class Sort {
                 KeyRange.of(request.key(), request.rangeEnd()),
                 request.revision() > 0 ? request.revision() : state.revision(),
                 KeyRevision.ALL_SUBS,
-                RevisionFilter.of(request),
+                request,
                 request.limit() > 0 ? request.limit() : Long.MAX_VALUE);
         long pairs = 0;
         while (walked.next()) pairs++;

@@ -69,12 +69,9 @@ final class Database {
 
     /** Commits a change, or leaves the file as it was. */
     static void transaction(BoltFile file, Consumer<BoltWriter> change) {
-        BoltWriter writer = file.begin();
-        try {
+        try (BoltWriter writer = file.begin()) {
             change.accept(writer);
             writer.commit();
-        } finally {
-            writer.rollback();
         }
     }
 

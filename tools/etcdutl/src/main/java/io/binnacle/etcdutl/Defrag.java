@@ -135,7 +135,7 @@ final class Defrag {
             writer.commit();
             progress.add(bytes);
         } finally {
-            writer.rollback();
+            writer.close();
         }
     }
 

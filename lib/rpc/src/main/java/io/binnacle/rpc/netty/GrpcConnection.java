@@ -128,9 +128,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     }
 
     ChannelHandlerContext context() {
-        ChannelHandlerContext present = context;
-        if (present == null) throw new Check.BrokenInvariant("connection is not in a pipeline");
-        return present;
+        return Check.present(context);
     }
 
     // Connection lifecycle.
@@ -336,7 +334,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
                     new Status(
                             Code.UNIMPLEMENTED,
                             "grpc: Decompressor is not installed for grpc-encoding "
-                                    + GoText.quote(request.encodingName())),
+                                    + HttpFields.quote(request.encodingName())),
                     end);
         } else if (request.timeoutNanos() == 0) {
             refuse(stream, "200", contentType, GrpcCall.DEADLINE, end);

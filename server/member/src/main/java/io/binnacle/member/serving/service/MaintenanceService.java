@@ -16,7 +16,7 @@ import io.binnacle.api.etcdserverpb.MoveLeaderRequest;
 import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.api.kv.RaftRequest.Kind;
-import io.binnacle.api.wire.ProtoWriter;
+import io.binnacle.api.wire.ProtoReader;
 import io.binnacle.backend.Checkpoint;
 import io.binnacle.backend.DefragmentJob;
 import io.binnacle.backend.StoreHash;
@@ -122,7 +122,6 @@ public final class MaintenanceService {
      */
     private Outcome withFullMemory(Outcome listed) {
         if (!(listed instanceof Outcome.Done done)) return listed;
-        Bytes stored = done.body();
         LocalMember member = services.member();
         AlarmMember own = AlarmMember.newBuilder()
                 .setMemberID(member.id())
@@ -130,10 +129,8 @@ public final class MaintenanceService {
                 .build();
         if (services.memory().refusal().isEmpty()
                 || member.published().alarms().raised().contains(own)) return listed;
-        ProtoWriter all = new ProtoWriter(stored.length());
-        all.raw(stored);
-        all.raw(Services.encode(AlarmResponse.newBuilder().addAlarms(own)));
-        return new Outcome.Done(done.revision(), all.take());
+        Bytes more = Services.encode(AlarmResponse.newBuilder().addAlarms(own));
+        return new Outcome.Done(done.revision(), ProtoReader.merged(done.body(), more));
     }
 
     private void status(Call call, StatusRequest request) {
@@ -199,15 +196,7 @@ public final class MaintenanceService {
         inTurn(call, end -> {
             boolean taken = services.member()
                     .database()
-                    .checkpoint(held -> offload.run(call.loop().elsewhere(() -> {
-                        try {
-                            answerHash(call, held);
-                        } catch (RuntimeException failed) {
-                            new DamageReply(services, call).sendFor(failed);
-                        } finally {
-                            end.run();
-                        }
-                    })));
+                    .checkpoint(held -> hashElsewhere(call, end, () -> answerHash(call, held)));
             if (taken) return;
             call.loop().execute(() -> Services.refuse(call, Refusal.TOO_MANY_REQUESTS));
             end.run();
@@ -224,6 +213,19 @@ public final class MaintenanceService {
             }
         });
         if (!taken) Services.refuse(call, Refusal.TOO_MANY_REQUESTS);
+    }
+
+    /** Runs a hash off the event loop, and then ends its turn. */
+    private void hashElsewhere(UnaryCall call, Runnable end, Runnable hash) {
+        offload.run(call.loop().elsewhere(() -> {
+            try {
+                hash.run();
+            } catch (RuntimeException failed) {
+                new DamageReply(services, call).sendFor(failed);
+            } finally {
+                end.run();
+            }
+        }));
     }
 
     private void answerHash(UnaryCall call, ClientCheckpoint held) {
@@ -253,16 +255,10 @@ public final class MaintenanceService {
         if (!services.administers(call)) return;
         inTurn(
                 call,
-                end -> offload.run(call.loop().elsewhere(() -> {
-                    try {
-                        HashAnswer answer = services.member().database().hash(request.getRevision(), call::wanted);
-                        if (answer != null) call.loop().execute(() -> answerHashKv(call, answer));
-                    } catch (RuntimeException failed) {
-                        new DamageReply(services, call).sendFor(failed);
-                    } finally {
-                        end.run();
-                    }
-                })));
+                end -> hashElsewhere(call, end, () -> {
+                    HashAnswer answer = services.member().database().hash(request.getRevision(), call::wanted);
+                    if (answer != null) call.loop().execute(() -> answerHashKv(call, answer));
+                }));
     }
 
     private void answerHashKv(Call call, HashAnswer answer) {
