@@ -1,6 +1,5 @@
 package io.binnacle.embedded;
 
-import java.util.TreeMap;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** The few files of a member whose data lives on the heap. It has no modes, and nothing to sync. Thread-safe. */
 final class MemoryDisk implements Disk {

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,7 @@ class MemoryDiskTest {
     private static final int PAGE = 4096;
     private static final List<String> DIRECTORIES = List.of("d", "e");
     private static final List<String> FILES = List.of("f", "g", "d/f", "d/g", "e/f");
+    private static final List<Disk.Open> FOR_WRITING = List.copyOf(EnumSet.complementOf(EnumSet.of(Disk.Open.READ)));
 
     @TempDir
     Path root;
@@ -81,7 +83,7 @@ class MemoryDiskTest {
     }
 
     private static void change(Disk disk, Path path, Random random) throws IOException {
-        try (DiskFile file = disk.open(path, Disk.Open.values()[1 + random.nextInt(4)])) {
+        try (DiskFile file = disk.open(path, FOR_WRITING.get(random.nextInt(FOR_WRITING.size())))) {
             byte[] bytes = new byte[place(random)];
             if (random.nextBoolean()) random.nextBytes(bytes);
             file.write(place(random), ByteBuffer.wrap(bytes));

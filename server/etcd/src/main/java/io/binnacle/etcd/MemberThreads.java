@@ -14,9 +14,10 @@ import io.binnacle.member.wiring.WiredMember;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,7 @@ final class MemberThreads {
     private final Runnable reopen;
     private final AtomicBoolean failed = new AtomicBoolean();
     private final List<AgentThread> threads = new ArrayList<>();
-    private final AtomicReferenceArray<Waker> wakers = new AtomicReferenceArray<>(MemberThread.values().length);
+    private final Map<MemberThread, Waker> wakers = new ConcurrentHashMap<>();
     private final Offload offload = new VirtualThreadOffload("offload", thrown -> failed(thrown, "off-loaded work"));
     private boolean running;
 
@@ -52,9 +53,8 @@ final class MemberThreads {
 
     /** Does nothing until the thread exists, which picks up all pending work when it starts. */
     Waker waker(MemberThread thread) {
-        int at = thread.ordinal();
         return () -> {
-            Waker target = wakers.get(at);
+            Waker target = wakers.get(thread);
             if (target != null) target.wake();
         };
     }
@@ -76,7 +76,7 @@ final class MemberThreads {
                 if (kind == MemberThread.CORE) coreFailed = true;
                 failed(why, failedAgent.name());
             });
-            wakers.set(kind.ordinal(), thread);
+            wakers.put(kind, thread);
             threads.add(kind == MemberThread.WATCH ? 0 : threads.size(), thread); // the reader is the first to stop
         }
         running = true;
