@@ -136,13 +136,10 @@ public final class Sort {
             Candidate next = candidate(walked);
             if (request.limit() > 0 && lastFirst.size() == request.limit()) {
                 more = true;
-                if (compare(next, lastFirst.element()) > 0) {
-                    forget(next);
-                    continue;
-                }
+                if (compare(next, lastFirst.element()) > 0) continue;
                 forget(lastFirst.remove());
             }
-            lastFirst.add(next);
+            lastFirst.add(kept(next));
         }
         Candidate[] found = lastFirst.toArray(Candidate[]::new);
         Arrays.sort(found, order);
@@ -156,13 +153,18 @@ public final class Sort {
         return new Pairs.Sorted(packed.take());
     }
 
+    /** The current pair, valid until the next one. Most lose their first comparison, and so are never copied. */
     private Candidate candidate(Pairs walked) {
-        KeyRevision revision = walked.revision().copy();
-        if (request.sortTarget() != TARGET_VALUE) return new Candidate(walked.key(), revision, null);
-        Bytes value = value(revision);
+        if (request.sortTarget() != TARGET_VALUE) return new Candidate(walked.key(), walked.revision(), null);
+        Bytes value = value(walked.revision());
         Bytes start = value.slice(0, Math.min(value.length(), START_BYTES_MAX));
-        return new Candidate(
-                walked.key(), revision, state.copies(COPY_BYTES + start.length()) ? start.compact() : null);
+        return new Candidate(walked.key(), walked.revision(), start);
+    }
+
+    private Candidate kept(Candidate pair) {
+        Bytes start = pair.start();
+        Bytes copy = start != null && state.copies(COPY_BYTES + start.length()) ? start.compact() : null;
+        return new Candidate(pair.key(), pair.revision().copy(), copy);
     }
 
     private void forget(Candidate pair) {
