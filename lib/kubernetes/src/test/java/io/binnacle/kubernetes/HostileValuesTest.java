@@ -7,10 +7,9 @@ import static io.binnacle.kubernetes.Values.json;
 import static io.binnacle.kubernetes.Values.protobuf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.management.ThreadMXBean;
+import io.binnacle.base.Allocated;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
-import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.Test;
 /** Allocated bytes stand for both memory and time, and do not depend on the machine's load. */
 @Tag("slow")
 final class HostileValuesTest {
-    private static final ThreadMXBean THREAD = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final int MEGABYTE = 1 << 20;
     private static final String OBJECT = "{\"apiVersion\":\"v1\",\"kind\":\"K\",\"metadata\":{},\"spec\":%s}";
 
@@ -92,11 +90,11 @@ final class HostileValuesTest {
     }
 
     private static Decoded bounded(Bytes value) {
-        long before = THREAD.getCurrentThreadAllocatedBytes();
+        long before = Allocated.bytes();
         Decoded decoded = decode(value);
         decoded.searchText();
         decoded.text(View.YAML);
-        assertThat(THREAD.getCurrentThreadAllocatedBytes() - before).isLessThan(100L * MEGABYTE);
+        assertThat(Allocated.bytes() - before).isLessThan(100L * MEGABYTE);
         return decoded;
     }
 }

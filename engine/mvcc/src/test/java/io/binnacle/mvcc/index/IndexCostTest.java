@@ -3,6 +3,7 @@ package io.binnacle.mvcc.index;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.binnacle.base.Allocated;
 import io.binnacle.base.Bytes;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -52,13 +53,13 @@ class IndexCostTest {
         KeyRevision cell = new KeyRevision();
         Bytes key = Bytes.utf8("registry/the-hot-key");
         long early = 0;
-        long start = allocated();
+        long start = Allocated.bytes();
         for (int revision = 0; revision < REVISIONS; revision++) {
             index.add(key, cell.put(revision + 2, 0, 2, revision + 1, 300, false));
             index.view();
-            if (revision == REVISIONS / 10) early = (allocated() - start) / (revision + 1);
+            if (revision == REVISIONS / 10) early = (Allocated.bytes() - start) / (revision + 1);
         }
-        long all = (allocated() - start) / REVISIONS;
+        long all = (Allocated.bytes() - start) / REVISIONS;
         System.out.println("index: one key, bytes allocated a put over the first tenth " + early + ", over all " + all);
         assertThat(all).isLessThanOrEqualTo(early + 64);
         assertThat(index.view().find(key, REVISIONS / 2, cell)).isTrue();
@@ -72,14 +73,14 @@ class IndexCostTest {
         Random random = new Random(1);
         KeyRevision cell = new KeyRevision();
         int puts = 50_000;
-        long start = allocated();
+        long start = Allocated.bytes();
         long nanos = cpuNanos();
         for (int put = 0; put < puts; put++) {
             index.add(key(random.nextInt(KEYS)), cell.put(KEYS + put + 2, 0, 2, 2, 300, false));
             index.view();
         }
         nanos = (cpuNanos() - nanos) / puts;
-        long perPut = (allocated() - start) / puts;
+        long perPut = (Allocated.bytes() - start) / puts;
         System.out.println("index: overwrite, a batch each: bytes allocated a put " + perPut + ", ns " + nanos);
         assertThat(perPut).isLessThan(8000);
 
@@ -108,10 +109,6 @@ class IndexCostTest {
         long number = (at * 2654435761L) & 0x1ffffffffL;
         for (int digit = key.length - 1; number != 0; digit--, number /= 10) key[digit] = (byte) ('0' + number % 10);
         return Bytes.of(key);
-    }
-
-    private static long allocated() {
-        return ((com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean()).getCurrentThreadAllocatedBytes();
     }
 
     /** CPU time of this thread only, so other load on the machine does not count. */

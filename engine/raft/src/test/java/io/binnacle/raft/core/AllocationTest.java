@@ -2,7 +2,7 @@ package io.binnacle.raft.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.management.ThreadMXBean;
+import io.binnacle.base.Allocated;
 import io.binnacle.base.Bytes;
 import io.binnacle.raft.ConfState;
 import io.binnacle.raft.EntrySlice;
@@ -16,7 +16,6 @@ import io.binnacle.raft.RaftLimits;
 import io.binnacle.raft.RaftLogger;
 import io.binnacle.raft.RaftOptions;
 import io.binnacle.raft.Snapshot;
-import java.lang.management.ManagementFactory;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -52,14 +51,13 @@ final class AllocationTest {
         assertThat(node.committed()).isEqualTo(3);
 
         List<Bytes> batch = Collections.nCopies(BATCH, Bytes.utf8("value"));
-        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = 0;
         for (int at = 0; at < 2 * BATCHES; at++) {
-            if (at == BATCHES) before = threads.getCurrentThreadAllocatedBytes();
+            if (at == BATCHES) before = Allocated.bytes();
             node.propose(batch);
             drive(node, log);
         }
-        long bytes = threads.getCurrentThreadAllocatedBytes() - before;
+        long bytes = Allocated.bytes() - before;
         assertThat(node.applied()).isEqualTo(3 + 2L * BATCHES * BATCH);
         return bytes / BATCHES / BATCH;
     }

@@ -1,9 +1,11 @@
 package io.binnacle.api.kv;
 
+import io.binnacle.api.wire.MergedField;
 import io.binnacle.api.wire.ProtoReader;
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,32 +114,33 @@ public record RaftRequest(long id, @Nullable RequestHeader header, Kind kind, By
      */
     public static RaftRequest decode(Bytes data) {
         long id = 0;
-        @Nullable Bytes header = null;
+        MergedField headerParts = new MergedField();
         Kind kind = Kind.NONE;
-        Bytes request = Bytes.EMPTY;
+        MergedField request = new MergedField();
         boolean bare = false;
         ProtoReader reader = new ProtoReader(data);
         for (int tag; (tag = reader.next()) != 0; ) {
             if (tag == ID) {
                 id = reader.varint();
             } else if (tag == HEADER) {
-                header = ProtoReader.merged(header, reader.bytes());
+                headerParts.add(reader.bytes());
             } else if ((tag & 7) == Wire.BYTES && Kind.of(ProtoReader.field(tag)) != Kind.NONE) {
                 Kind found = Kind.of(ProtoReader.field(tag));
                 Bytes part = reader.bytes();
-                if (kind == found) {
-                    request = ProtoReader.merged(request, part);
-                } else if (kind == Kind.NONE || found.field < kind.field) {
+                if (kind == Kind.NONE || found.field < kind.field) {
                     kind = found;
-                    request = part;
+                    request.clear();
                 }
+                if (kind == found) request.add(part);
             } else {
                 bare |= Kind.of(ProtoReader.field(tag)) != Kind.NONE;
                 reader.skip(tag);
             }
         }
         if (bare) return new RaftRequest(id, null, Kind.LEGACY, data);
-        return new RaftRequest(id, header == null ? null : RequestHeader.decode(header), kind, request);
+        Bytes header = headerParts.content();
+        Bytes body = Objects.requireNonNullElse(request.content(), Bytes.EMPTY);
+        return new RaftRequest(id, header == null ? null : RequestHeader.decode(header), kind, body);
     }
 
     /** The ID the proposer waits on: field 1 if set, otherwise the header's ID, or 0 if neither is set. */

@@ -28,6 +28,12 @@ public final class MergedField {
         joined.raw(part);
     }
 
+    /** Discards the occurrences so far. */
+    public void clear() {
+        first = null;
+        all = null;
+    }
+
     /**
      * Reads a message whose fields 1 to {@code fieldMax} are one oneof of messages. Each of them discards what another
      * has added. Returns the number of the last, or 0 if there is none.
@@ -41,10 +47,7 @@ public final class MergedField {
                 reader.skip(tag);
                 continue;
             }
-            if (field != chosen) {
-                first = null;
-                all = null;
-            }
+            if (field != chosen) clear();
             add(reader.bytes());
             chosen = field;
         }

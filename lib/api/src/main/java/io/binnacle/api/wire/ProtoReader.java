@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads one encoded message sequentially, without copying.
@@ -127,9 +126,8 @@ public final class ProtoReader {
         end = outer;
     }
 
-    /** Concatenates two occurrences of a sub-message field, which merges them on decoding. */
-    public static Bytes merged(@Nullable Bytes earlier, Bytes later) {
-        if (earlier == null || earlier.isEmpty()) return later;
+    /** Concatenates two messages, which merges them on decoding. For any number of them, see {@link MergedField}. */
+    public static Bytes merged(Bytes earlier, Bytes later) {
         byte[] both = new byte[earlier.length() + later.length()];
         earlier.copyTo(both, 0);
         later.copyTo(both, earlier.length());

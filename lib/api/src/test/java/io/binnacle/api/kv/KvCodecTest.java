@@ -24,6 +24,7 @@ import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.kv.ResponseWriter.Kind;
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.api.wire.StrictWalkTest;
+import io.binnacle.base.Allocated;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
 import io.binnacle.base.text.RawText;
@@ -274,6 +275,22 @@ class KvCodecTest {
         }
         assertThat(KINDS)
                 .hasSize(InternalRaftRequest.getDescriptor().getFields().size() - 2); // excluding ID and header
+    }
+
+    @Test
+    void anEnvelopeInManyPartsCostsNoMoreThanItsLength() {
+        ProtoWriter parts = new ProtoWriter();
+        for (int part = 0; part < 20_000; part++) {
+            parts.raw(RaftRequest.encode(
+                    RaftRequest.Kind.PUT, Bytes.of(new byte[] {24, 1}), new RequestHeader(7, "", 0)));
+        }
+        Bytes entry = parts.take();
+        long before = Allocated.bytes();
+        RaftRequest read = RaftRequest.decode(entry);
+
+        assertThat(Allocated.bytes() - before).isLessThan(30L * entry.length());
+        assertThat(read.request().length()).isEqualTo(40_000);
+        assertThat(read.requestId()).isEqualTo(7);
     }
 
     @Test

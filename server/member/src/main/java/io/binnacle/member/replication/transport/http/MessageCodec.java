@@ -2,6 +2,7 @@ package io.binnacle.member.replication.transport.http;
 
 import io.binnacle.api.raftpb.Entry;
 import io.binnacle.api.raftpb.Snapshot;
+import io.binnacle.api.wire.MergedField;
 import io.binnacle.api.wire.ProtoFormatException;
 import io.binnacle.api.wire.ProtoReader;
 import io.binnacle.api.wire.ProtoWriter;
@@ -58,7 +59,7 @@ final class MessageCodec {
         long index = 0;
         List<Entry> entries = List.of();
         long commit = 0;
-        @Nullable Bytes snapshot = null;
+        MergedField snapshotParts = new MergedField();
         boolean reject = false;
         long rejectHint = 0;
         @Nullable Bytes context = null;
@@ -77,7 +78,7 @@ final class MessageCodec {
                     entries.add(Entry.decode(reader.bytes()));
                 }
                 case COMMIT -> commit = reader.varint();
-                case SNAPSHOT -> snapshot = ProtoReader.merged(snapshot, reader.bytes());
+                case SNAPSHOT -> snapshotParts.add(reader.bytes());
                 case REJECT -> reject = reader.bool();
                 case REJECT_HINT -> rejectHint = reader.varint();
                 case CONTEXT -> context = reader.bytes();
@@ -87,6 +88,7 @@ final class MessageCodec {
         }
         MessageType known = MessageType.ofNumber(type);
         if (known == null) return null;
+        Bytes snapshot = snapshotParts.content();
         return new Message(
                 known,
                 to,

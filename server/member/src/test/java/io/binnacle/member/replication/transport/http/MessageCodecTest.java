@@ -8,6 +8,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.RandomEncoding;
 import io.binnacle.api.raftpb.Schema;
 import io.binnacle.api.wire.ProtoFields;
+import io.binnacle.base.Allocated;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.Seed;
@@ -44,6 +45,18 @@ class MessageCodecTest {
                 Schema.assertSame(type, bytes, MessageCodec.encoded(decode(bytes)));
             }
         }
+    }
+
+    @Test
+    void aSnapshotInManyPartsCostsNoMoreThanItsLength() throws BadFrame {
+        Bytes message = bytes("0807" + "4a0412021005".repeat(40_000));
+        long before = Allocated.bytes();
+        Message read = decode(message);
+
+        assertThat(Allocated.bytes() - before).isLessThan(100L * message.length());
+        assertThat(read.snapshot())
+                .isEqualTo(decode(bytes("08074a0412021005")).snapshot())
+                .isNotNull();
     }
 
     @Test
