@@ -75,6 +75,7 @@ final class MemoryDisk implements Disk {
     @Override
     public synchronized void rename(Path from, Path to) throws IOException {
         if (!exists(from)) throw new NoSuchFileException(from.toString());
+        if (from.equals(to)) return;
         if (exists(to)) delete(to);
         for (Map.Entry<Path, MemoryFile.Content> entry : new TreeMap<>(entries).entrySet()) { // parents first
             if (entry.getKey().startsWith(from)) add(to.resolve(from.relativize(entry.getKey())), entry.getValue());

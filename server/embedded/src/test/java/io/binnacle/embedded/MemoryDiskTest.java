@@ -69,6 +69,7 @@ class MemoryDiskTest {
                 case 4 -> disk.rename(root.resolve("d"), root.resolve("e"));
                 case 5 -> disk.rename(write(disk, root.resolve("new")), file);
                 case 6 -> disk.link(file, any(FILES, random));
+                case 7 -> disk.rename(file, file);
                 default -> change(disk, file, random);
             }
             return false;
