@@ -144,9 +144,7 @@ final class ClientSide {
 
     /** Configures a client port. gRPC is off if there are no methods, and HTTP is off if there is no handler. */
     private RpcServer.Builder port(List<RpcMethod> methods, @Nullable ClientHttp http) {
-        RpcServer.Builder builder = RpcServer.builder(loops)
-                .reusePort(config.network().socketReusePort())
-                .limits(shares.clients());
+        RpcServer.Builder builder = ClientListeners.builder(loops, config).limits(shares.clients());
         if (http != null) builder = builder.http(http);
         return builder.methods(methods)
                 .observer(metrics.rpc())
@@ -190,8 +188,7 @@ final class ClientSide {
         if (config.network().listenMetricsUrls().isEmpty()) return;
         ClientListeners metricsOnly = ClientListeners.bind(
                 config.network().listenMetricsUrls(),
-                () -> RpcServer.builder(loops)
-                        .reusePort(config.network().socketReusePort())
+                () -> ClientListeners.builder(loops, config)
                         .limits(shares.metrics())
                         .http(ClientHttp.metricsPort(member, metrics, offload)),
                 tls,

@@ -135,8 +135,7 @@ final class PeerSide {
 
     /** Binds the peer URLs without accepting connections yet. */
     ClientListeners bind(WiredMember wired, List<RpcServer> open) throws StartError, IOException {
-        Supplier<RpcServer.Builder> port = () -> RpcServer.builder(loops)
-                .reusePort(config.network().socketReusePort())
+        Supplier<RpcServer.Builder> port = () -> ClientListeners.builder(loops, config)
                 .limits(shares.peers())
                 .config(RpcConfig.defaults().withBodySilence(silenceNanos()))
                 .http(routes(wired.peerRoutes()));

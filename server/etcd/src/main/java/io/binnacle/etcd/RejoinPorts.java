@@ -55,10 +55,7 @@ record RejoinPorts(ServerConfig config, RpcLoops loops, HostShares shares, TlsSi
             throws StartError, IOException {
         ClientListeners listeners = ClientListeners.bind(
                 urls,
-                () -> RpcServer.builder(loops)
-                        .reusePort(config.network().socketReusePort())
-                        .limits(limits)
-                        .http(handler),
+                () -> ClientListeners.builder(loops, config).limits(limits).http(handler),
                 tls,
                 open,
                 "cannot listen on TLS for %s without a key and a certificate");

@@ -1,6 +1,8 @@
 package io.binnacle.etcd.net;
 
+import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.member.replication.startup.StartError;
+import io.binnacle.rpc.netty.RpcLoops;
 import io.binnacle.rpc.netty.RpcServer;
 import java.io.IOException;
 import java.net.BindException;
@@ -32,6 +34,11 @@ public final class ClientListeners {
 
     private ClientListeners(TlsSide tls) {
         this.tls = tls;
+    }
+
+    /** Begins a server with the socket options that all of a member's ports have. */
+    public static RpcServer.Builder builder(RpcLoops loops, ServerConfig config) {
+        return RpcServer.builder(loops).reusePort(config.network().socketReusePort());
     }
 
     /**

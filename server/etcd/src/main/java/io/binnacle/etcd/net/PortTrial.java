@@ -3,7 +3,6 @@ package io.binnacle.etcd.net;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.rpc.netty.RpcLoops;
-import io.binnacle.rpc.netty.RpcServer;
 import java.io.IOException;
 import java.util.List;
 import org.slf4j.Logger;
@@ -39,8 +38,7 @@ public final class PortTrial {
 
     private static void each(List<String> urls, ServerConfig config, RpcLoops loops) throws StartError, IOException {
         for (String url : urls) {
-            ClientListeners.bound(
-                            RpcServer.builder(loops).reusePort(config.network().socketReusePort()), List.of(url))
+            ClientListeners.bound(ClientListeners.builder(loops, config), List.of(url))
                     .close();
         }
     }

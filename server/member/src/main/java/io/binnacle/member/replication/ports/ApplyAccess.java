@@ -2,31 +2,30 @@ package io.binnacle.member.replication.ports;
 
 import io.binnacle.io.Waker;
 import io.binnacle.member.replication.applyloop.AppliedWait;
-import io.binnacle.member.replication.applyloop.ApplyLoop;
 import io.binnacle.member.state.commands.EntryObserver;
 import io.binnacle.member.state.slowrequests.SlowRequests;
 
 /** Lets other threads wait for the apply loop or run tasks on it. Thread-safe unless noted otherwise. */
-public record ApplyAccess(MemberParts parts, ApplyLoop apply, Waker waker, long timeoutNanos) {
+public record ApplyAccess(MemberParts parts, Waker waker, long timeoutNanos) {
 
     /**
      * Runs a task on the apply agent and publishes its changes. Returns false, without running the task, if the queue
      * is full.
      */
     public boolean onApply(Runnable task) {
-        if (!apply.execute(task)) return false;
+        if (!parts.apply().execute(task)) return false;
         waker.wake();
         return true;
     }
 
     /** Whether a local snapshot has yet to be written to the log. Call only from a task run by {@link #onApply}. */
     public boolean snapshotPending() {
-        return apply.snapshotPending();
+        return parts.apply().snapshotPending();
     }
 
     /** Whether every entry this member knows to be committed is applied and readable. */
     public boolean isCaughtUp() {
-        return apply.published().appliedIndex() >= parts.consensus().committed();
+        return parts.apply().published().appliedIndex() >= parts.consensus().committed();
     }
 
     /**
@@ -35,7 +34,7 @@ public record ApplyAccess(MemberParts parts, ApplyLoop apply, Waker waker, long 
      */
     public boolean whenCaughtUp(Runnable then) {
         long deadline = parts.clock().nanoTime() + timeoutNanos;
-        if (!apply.whenApplied(new AppliedWait(parts.consensus().committed(), deadline, then, late -> {})))
+        if (!parts.apply().whenApplied(new AppliedWait(parts.consensus().committed(), deadline, then, late -> {})))
             return false;
         waker.wake();
         return true;
@@ -43,7 +42,8 @@ public record ApplyAccess(MemberParts parts, ApplyLoop apply, Waker waker, long 
 
     /** The last entry that is both applied and in the log on disk. Peers may hold the member to no more than this. */
     public long durableIndex() {
-        return Math.min(apply.published().appliedIndex(), parts.logWriter().durableIndex());
+        return Math.min(
+                parts.apply().published().appliedIndex(), parts.logWriter().durableIndex());
     }
 
     /** Sets whether the log must keep its entries for a database that is being fetched. A stand-in's always does. */
@@ -57,6 +57,6 @@ public record ApplyAccess(MemberParts parts, ApplyLoop apply, Waker waker, long 
 
     /** Adds an observer of the entries. Call before the agents run. */
     public void observe(EntryObserver observer) {
-        apply.observe(observer);
+        parts.apply().observe(observer);
     }
 }

@@ -52,7 +52,7 @@ public final class LocalMember {
         this.publication = new Publication(this);
         this.agents = new MemberAgents(parts, publication, waker);
         this.raft = new RaftControl(consensus(), proposals, parts.transport(), waker, clock(), timeoutNanos);
-        this.applying = new ApplyAccess(parts, parts.apply(), waker, timeoutNanos);
+        this.applying = new ApplyAccess(parts, waker, timeoutNanos);
         this.database = new MemberDatabase(
                 parts, setup.storage().dataDir().resolve(DataLayout.DATABASE), applying, proposals, id);
     }
