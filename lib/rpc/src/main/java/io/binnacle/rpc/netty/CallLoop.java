@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
  * @param whole the underlying loop
  * @param owner the request
  * @param account that of the request's connection; null for a request that this process makes
- * @param burst that of the request's connection; null unless it carries gRPC calls
+ * @param slices those of the request's connection; null unless it carries gRPC calls
  */
 record CallLoop(
         NettyLoop whole,
         Owner owner,
         Buffers.@Nullable Account account,
-        @Nullable Burst burst) implements Loop {
+        @Nullable TimeSlices slices) implements Loop {
 
     /** Sending this much takes a loop about a millisecond. */
     private static final int BACKLOG_BYTES = 1 << 20;
@@ -59,10 +59,10 @@ record CallLoop(
 
     @Override
     public void inSlice(Runnable work) {
-        if (burst == null) {
+        if (slices == null) {
             work.run();
         } else {
-            burst.add(new Task(work, owner));
+            slices.add(new Task(work, owner));
         }
     }
 

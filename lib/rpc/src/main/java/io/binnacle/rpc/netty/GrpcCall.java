@@ -83,7 +83,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
                 !method.method().kind().clientStreams());
         this.output =
                 new CallOutput(this, connection, stream, gzip, method.method().kind() == CallKind.UNARY);
-        this.loop = new CallLoop(connection.loop(), this, connection.account(), connection.burst());
+        this.loop = new CallLoop(connection.loop(), this, connection.account(), connection.slices());
         this.aside = connection.limits().new Aside();
     }
 

@@ -52,7 +52,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     private final WriteGate gate;
     private final PartialInput undecoded;
     private final ReceiveWindows windows;
-    private final Burst burst;
+    private final TimeSlices slices;
     private @Nullable ChannelHandlerContext context;
     private boolean reading;
     private boolean flushAsked;
@@ -72,7 +72,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         super(codec.decoder(), codec.encoder(), codec.settings(), true);
         this.config = config;
         this.loop = loop;
-        this.burst = new Burst(loop);
+        this.slices = new TimeSlices(loop);
         this.methods = methods;
         this.peer = peer;
         this.http = http;
@@ -119,8 +119,8 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         return windows;
     }
 
-    Burst burst() {
-        return burst;
+    TimeSlices slices() {
+        return slices;
     }
 
     String localAddress() {

@@ -101,9 +101,9 @@ class GiveWayTest {
         NettyLoop loop = server.loops.at(0);
         List<Integer> done = new ArrayList<>();
         Supplier<List<Integer>> addAll = () -> {
-            Burst burst = new Burst(loop);
+            TimeSlices slices = new TimeSlices(loop);
             IntStream.range(0, 1000).forEach(piece -> {
-                burst.add(() -> done.add(piece));
+                slices.add(() -> done.add(piece));
                 if (piece == 20) spin(loop, 11_000_000); // the slice
             });
             return List.copyOf(done);

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
  * The short pieces of work that one connection brings to its loop at once, such as the reads that one barrier releases.
  * They run in order, in slices between which the loop serves its other connections. Owned by the connection's loop.
  */
-final class Burst {
+final class TimeSlices {
     /** Fewer pieces are no burst, and run without a look at the clock. */
     private static final int COUNT_MIN = 16;
     /** Long enough for a thousand gets to share a flush. A member that has just started manages about ten. */
@@ -23,7 +23,7 @@ final class Burst {
 
     private long sliceNanos;
 
-    Burst(NettyLoop loop) {
+    TimeSlices(NettyLoop loop) {
         this.loop = loop;
     }
 
