@@ -1,6 +1,6 @@
 package io.binnacle.console;
 
-import io.binnacle.base.Bytes;
+import io.binnacle.base.TextFile;
 import io.binnacle.cli.Binnacle;
 import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
@@ -16,7 +16,6 @@ import io.binnacle.tls.RotatingKey;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.web.WebServer;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -33,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 final class ConsoleCommand {
     private static final String CERTIFICATE = "listen-cert-file";
     private static final String KEY = "listen-key-file";
-    private static final int TOKEN_FILE_BYTES_MAX = 1024;
     private static final List<String> NOT_WITH_DEMO = List.of(
             "snapshot",
             "endpoints",
@@ -147,10 +145,8 @@ final class ConsoleCommand {
     }
 
     private static String token(Invocation call) throws CommandFailure {
-        try (InputStream in =
-                Files.newInputStream(call.console().file(call.flags().string("token-file")))) {
-            String token =
-                    Bytes.of(in.readNBytes(TOKEN_FILE_BYTES_MAX)).toUtf8().strip();
+        try {
+            String token = TextFile.read(call.console().file(call.flags().string("token-file")));
             if (token.matches("[\\w-]{32,256}")) return token;
             throw CommandFailure.of(1, "--token-file must hold 32 to 256 letters, digits, - or _");
         } catch (IOException unreadable) {

@@ -10,6 +10,7 @@ import io.binnacle.restore.Database;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.http.HttpClient;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -228,7 +229,7 @@ class SnapshotTest {
         console.get("/api/key", "key", web, "reveal", true).ok();
         assertThat(console.log()).contains("revealed " + web);
         String token = "t".repeat(32);
-        Path tokenFile = Files.writeString(directory.resolve("token"), token + "\n");
+        Path tokenFile = Files.writeString(directory.resolve("token"), "\uFEFF" + token + "\r\n");
         Object[] flags = {"--snapshot", file, "--no-reveal", "--mask=/web$", "--token-file", tokenFile};
         UnaryOperator<String> complete = printed -> {
             assertThat(printed).doesNotContain(token);
@@ -242,6 +243,8 @@ class SnapshotTest {
                         .isEqualTo(403);
             }
         }
+        Files.writeString(tokenFile, token, StandardCharsets.UTF_16);
+        assertThat(RunningConsole.refusal(flags)).contains("save it as UTF-8");
         Files.writeString(tokenFile, "short");
         assertThat(RunningConsole.refusal(flags)).contains("32 to 256");
         assertThat(RunningConsole.refusal("--snapshot", file, "--mask=(")).contains("no regular expression");
