@@ -30,11 +30,12 @@ final class TrustChains extends X509ExtendedTrustManager {
         authorities.reload();
         ChainCheck.Flaw flaw = new ChainCheck(authorities.current(), usage).flaw(List.of(chain), host);
         if (flaw == null) return;
+        String text = flaw.text() + (authorities.current().isEmpty() ? " (the CA file holds no PEM certificate)" : "");
         // INVALID_SIGNATURE makes the JDK send the alert bad_certificate, as Go does for every server that it refuses.
         throw new CertificateException(
-                flaw.text(),
+                text,
                 new CertPathValidatorException(
-                        flaw.text(), null, null, -1, CertPathValidatorException.BasicReason.INVALID_SIGNATURE));
+                        text, null, null, -1, CertPathValidatorException.BasicReason.INVALID_SIGNATURE));
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.binnacle.tls.CertificateMaker;
 import io.binnacle.tls.CertificateMaker.Made;
 import io.binnacle.tls.CertificateMaker.Subject;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -138,6 +139,13 @@ class ServerNameTest {
                 .isEqualTo(REFUSED + "certificate signed by unknown authority\"");
         assertThat(call("localhost", 1, make(subject, authority, Duration.ofHours(-1))))
                 .startsWith(REFUSED + "certificate has expired or is not yet valid: ");
+    }
+
+    @Test
+    void aCaFileThatIsNoPemIsNamedAsTheCause() throws Exception {
+        Files.writeString(folder.resolve("ca.crt"), authority.certificatePem(), StandardCharsets.UTF_16);
+
+        assertThat(call("localhost", "member", "localhost")).contains("the CA file holds no PEM certificate");
     }
 
     @Test
