@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * What a member says about itself.
  *
  * @param version the version of etcd that it is, or stands in for
- * @param release that of Binnacle; null for etcd, and for earlier builds, which do not report theirs
+ * @param release that of Binnacle; null for etcd, and if the metrics could not be read
  * @param leader that leader's id; 0 if there is none, or the member did not say which
  * @param fileBytes the size of the database file
  * @param inUseBytes the part of it that holds data
