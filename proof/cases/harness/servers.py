@@ -116,9 +116,9 @@ class Server(Process):
     def has(self, key: str, serializable: bool = False) -> bool:
         return "kvs" in self.call("kv/range", key=b64(key), serializable=serializable)
 
-    def get(self, key: str) -> str:
+    def get(self, key: str, serializable: bool = False) -> str:
         """The value, which is empty if the key is absent. The server must answer."""
-        pairs = self.insist("kv/range", key=b64(key)).get("kvs", [])
+        pairs = self.insist("kv/range", key=b64(key), serializable=serializable).get("kvs", [])
         return "".join(base64.b64decode(pair["value"]).decode() for pair in pairs)
 
     def status(self) -> Json:

@@ -22,6 +22,8 @@ far.forge_database(b"the right", b"the wrong")
 before = etcd.metric(CHECKS)
 require(until(lambda: etcd.metric(CHECKS) > before + 4, 30), "etcd checks no hashes")
 expect(etcd.put(), "the cluster has stopped")
+# So small a bucket is copied when it is opened, which happens again at the next commit.
+require(until(lambda: far.get("a", serializable=True) == "the wrong value", 30), "the forgery does not show")
 far.compares(etcd, "differingRevision")
 etcd.binnacle("status").expect(2, "DIFFER")
 end(True, "the standby reports the difference, and the cluster serves")
