@@ -3,6 +3,8 @@
 After 20,000 updates of 2 kB on 2,000 keys, the two must fit. Only memory that the kernel cannot reclaim is counted.
 """
 
+# @Covers(seconds = 20, paths = {"etcd/memory/", "bin/etcd"})
+
 import os
 
 from harness import BIN, Process, during, end, puts, sole

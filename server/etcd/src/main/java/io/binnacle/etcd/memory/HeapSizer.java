@@ -62,6 +62,9 @@ public final class HeapSizer {
     private void run() throws InterruptedException {
         long heapBytesMin = Long.parseLong(jvm.getVMOption("MinHeapSize").getValue());
         long idleCycleMillis = Long.parseLong(jvm.getVMOption(IDLE_CYCLE_MILLIS).getValue());
+        // G1 applies the ratios to whole regions: one for new objects, and the unused half of two others.
+        long partlyUsedBytes =
+                2 * Long.parseLong(jvm.getVMOption("G1HeapRegionSize").getValue());
         HeapTarget target = new HeapTarget(MemoryLimit.ofProcess().heapBytes());
         long allocated = 0;
         while (true) {
@@ -70,8 +73,8 @@ public final class HeapSizer {
             allocated = threads.getTotalThreadAllocatedBytes();
             target.allocated(allocated - before);
             target.indexed(indexBytes.getAsLong());
-            long keptBytes =
-                    kept.stream().mapToLong(pool -> pool.getUsage().getUsed()).sum();
+            long keptBytes = partlyUsedBytes
+                    + kept.stream().mapToLong(pool -> pool.getUsage().getUsed()).sum();
             jvm.setVMOption(FREE_MIN, "0"); // it must never exceed the maximum
             jvm.setVMOption(FREE_MAX, percent(target.freeBytes(keptBytes), keptBytes));
             jvm.setVMOption(FREE_MIN, percent(target.freeBytesMin(keptBytes), keptBytes));
