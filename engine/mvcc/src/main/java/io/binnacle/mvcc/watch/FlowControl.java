@@ -43,10 +43,10 @@ final class FlowControl {
 
     /**
      * The same for a response that a catch-up round has read, and that would otherwise be read again. A round begins
-     * while there is room, and reads {@link WatchLimits#waitingBytes} for a stream, so the stream may hold twice that.
+     * while there is room, so the stream may hold {@link WatchLimits#readBytes} beyond its limit.
      */
     boolean takesRead(long bytes) {
-        boolean fits = hasRoom() || waitingBytes < 2 * limits.waitingBytes();
+        boolean fits = hasRoom() || waitingBytes < limits.waitingBytes() + limits.readBytes();
         return longAnswer == null && !awaitsMemory && fits && hasMemoryFor(bytes);
     }
 

@@ -219,7 +219,7 @@ final class HistoryScan {
             if (revisions++ == 0) first = current;
             for (Backlog backlog : backlogs) {
                 backlog.bytes += ownBytes;
-                full |= backlog.bytes >= limits.waitingBytes();
+                full |= backlog.bytes >= limits.readBytes();
             }
             return true;
         }

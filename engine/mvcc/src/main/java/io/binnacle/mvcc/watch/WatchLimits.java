@@ -11,7 +11,7 @@ import io.binnacle.base.HeapShares;
  * @param recentBatches batches that a shard caches for watchers that are slightly behind
  * @param recentBytes record bytes in those batches
  * @param waitingResponses event responses that a stream buffers while its client is not reading
- * @param waitingBytes bytes of those responses, which the last may exceed; also what a round reads for one stream
+ * @param waitingBytes bytes of those responses, which the last may exceed
  * @param roundWatchers watchers served by one catch-up round
  * @param roundRecords records a round reads before stopping at the next revision boundary
  * @param roundBytes the same in bytes, of records or of previous pairs
@@ -43,6 +43,11 @@ public record WatchLimits(
         Check.that(
                 roundRecords > 0 && responseRevisions > 0 && fragmentBytes > 0 && turnSteps > 0,
                 "watch limits are too small");
+    }
+
+    /** What a round reads for one stream: by default a whole response, so that a shorter one is not cut. */
+    long readBytes() {
+        return 2 * waitingBytes;
     }
 
     /**

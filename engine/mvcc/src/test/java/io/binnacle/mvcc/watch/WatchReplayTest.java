@@ -75,7 +75,7 @@ class WatchReplayTest {
 
         for (int pause = 0; pause < REVISIONS && client.events < watchers * REVISIONS; pause++) {
             work();
-            assertThat(client.queuedBytes).isLessThan(2 * LIMITS.waitingBytes() + (64 << 10));
+            assertThat(client.queuedBytes).isLessThan(LIMITS.waitingBytes() + LIMITS.readBytes() + (64 << 10));
             client.queuedBytes = 0;
             stream.writable();
         }
@@ -84,7 +84,7 @@ class WatchReplayTest {
         long pairs = previous ? 2 * REVISIONS - 1 : REVISIONS;
         // A round learns that its last revision is whole from the first record of the next.
         assertThat(bed.backend.reads() - before).isBetween(pairs, watchers * pairs + rounds);
-        assertThat(rounds).isLessThanOrEqualTo(watchers * (int) (pairs * VALUE_BYTES / LIMITS.waitingBytes() + 2));
+        assertThat(rounds).isLessThanOrEqualTo(watchers * (int) (pairs * VALUE_BYTES / LIMITS.readBytes() + 2));
     }
 
     @Test
@@ -95,7 +95,7 @@ class WatchReplayTest {
 
         work();
 
-        assertThat(client.events).isBetween(1, (int) LIMITS.waitingBytes() / VALUE_BYTES + 1);
+        assertThat(client.events).isBetween(1, (int) LIMITS.readBytes() / VALUE_BYTES + 1);
         assertThat(bed.backend.reads() - before).isEqualTo(client.events + 1);
     }
 }

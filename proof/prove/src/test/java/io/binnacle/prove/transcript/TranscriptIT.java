@@ -30,7 +30,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
         })
 final class TranscriptIT {
 
-    private static final Set<String> BASIC = Set.of("kv-put", "kv-range", "kv-txn", "auth-basic");
+    private static final Set<String> BASIC = Set.of("kv-put", "kv-range", "kv-txn", "auth-basic", "watch-fragment");
 
     @Test
     @FullTest
