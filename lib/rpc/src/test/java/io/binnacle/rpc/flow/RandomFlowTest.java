@@ -242,6 +242,7 @@ class RandomFlowTest {
             if (!granted(response.admits(responseBytes, client.host.loop, this::readAgain))) return;
             response.queue(responseBytes);
             response.sent();
+            request.cancel(); // a call ends once its response is handed over, whether or not the client takes it
             phase = Phase.LEAVING;
         }
 
