@@ -22,8 +22,6 @@ final class HeapTarget {
     private static final int REST_SECONDS_MAX = 600;
     /** An idle member allocates a quarter of this in a second, and one with 100 writes a second far more. */
     private static final long IDLE_BYTES_MAX = 2L << 20;
-    /** G1 counts in whole regions, and never meets the target exactly. */
-    private static final long ROUNDING_BYTES = 4L << 20;
 
     private final long heapBytesMax;
     private final long[] rates = new long[SECONDS_REMEMBERED];
@@ -86,12 +84,11 @@ final class HeapTarget {
     /** Whether to shrink a heap of this size now: because it is much too large, or leaves no room for a probe. */
     boolean shrinks(long keptBytes, long heapBytes) {
         long freeBytes = freeBytes(keptBytes);
-        long excessBytes = heapBytes - keptBytes - freeBytes;
-        boolean urgent = heapBytes > heapBytesMax && excessBytes > ROUNDING_BYTES;
+        long excessBytesMax = heapBytes > heapBytesMax ? 0 : freeBytes / 2;
         if (heapBytes != heapBytesBefore) restSeconds = REST_SECONDS;
         heapBytesBefore = heapBytes;
         boolean rests = seconds < cycleSecond + restSeconds;
-        if (!urgent && (excessBytes <= freeBytes / 2 || rests)) return false;
+        if (rests || heapBytes - keptBytes - freeBytes <= excessBytesMax) return false;
         restSeconds = Math.min(2 * restSeconds, REST_SECONDS_MAX); // G1 may find every region partly in use
         cycleSecond = seconds;
         return true;

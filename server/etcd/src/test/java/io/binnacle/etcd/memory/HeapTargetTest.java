@@ -61,13 +61,28 @@ class HeapTargetTest {
     }
 
     @Test
-    void aLargeHeapShrinksSeldomUnlessItIsBeyondTheLimit() {
+    void aLargeHeapShrinksSeldom() {
         HeapTarget target = new HeapTarget(100 * MIB);
         for (int second = 0; second < 20; second++) target.allocated(0);
         assertThat(target.shrinks(10 * MIB, 21 * MIB)).isFalse();
         assertThat(target.shrinks(10 * MIB, 64 * MIB)).isTrue();
         assertThat(target.shrinks(10 * MIB, 64 * MIB)).isFalse();
-        assertThat(target.shrinks(10 * MIB, 101 * MIB)).isTrue();
+    }
+
+    @Test
+    void aHeapBeyondTheLimitShrinksForAnyExcessButLeavesTimeForTheCollectionsThatFollow() {
+        HeapTarget target = new HeapTarget(36 * MIB);
+        assertThat(target.shrinks(20 * MIB, 36 * MIB)).isFalse();
+        assertThat(target.shrinks(30 * MIB, 38 * MIB))
+                .as("the kept objects need it")
+                .isFalse();
+        List<Integer> cycles = new ArrayList<>();
+        for (int second = 0; second < 25; second++) {
+            // Each cycle leaves a region partly used, so cycles in a row make the heap grow.
+            if (target.shrinks(20 * MIB, (38 + 2 * cycles.size()) * MIB)) cycles.add(second);
+            target.allocated(100 * MIB);
+        }
+        assertThat(cycles).containsExactly(0, 10, 20);
     }
 
     @Test
