@@ -1,5 +1,7 @@
 package io.binnacle.mvcc.watch;
 
+import static io.binnacle.mvcc.watch.WatchLimits.RESPONSE_BYTES_MAX;
+
 import io.binnacle.api.kv.Event;
 import io.binnacle.backend.Bucket;
 import io.binnacle.backend.RevisionKey;
@@ -20,9 +22,6 @@ import org.jspecify.annotations.Nullable;
  * everything. For a revision too large to buffer, only the positions of its events are recorded.
  */
 final class HistoryScan {
-
-    /** Half of what gRPC clients accept by default. */
-    private static final int RESPONSE_BYTES_MAX = 2 << 20;
 
     private final MvccView view;
     private final MvccView newest;

@@ -38,6 +38,9 @@ public record WatchLimits(
         int responseBytes,
         long previousBytes) {
 
+    /** Where a response of several revisions is cut: half of what gRPC clients accept by default. */
+    static final int RESPONSE_BYTES_MAX = 2 << 20;
+
     public WatchLimits {
         Check.that(queueBatches > 1 && recentBatches > 0 && roundWatchers > 0, "watch limits are too small");
         Check.that(
@@ -62,7 +65,7 @@ public record WatchLimits(
                 256,
                 4 << 20,
                 128,
-                1 << 20,
+                RESPONSE_BYTES_MAX / 2,
                 512,
                 10_000,
                 8 << 20,
