@@ -98,4 +98,30 @@ class WatchReplayTest {
         assertThat(client.events).isBetween(1, (int) LIMITS.readBytes() / VALUE_BYTES + 1);
         assertThat(bed.backend.reads() - before).isEqualTo(client.events + 1);
     }
+
+    @Test
+    void aStreamThatIsNearlyFullTakesAllThatARoundHasRead() throws Exception {
+        for (int put = 0; put < REVISIONS; put++) bed.put("k", "v".repeat(VALUE_BYTES));
+        watch(REVISIONS - LIMITS.waitingBytes() * 9 / 10 / VALUE_BYTES, false);
+        work();
+        int queued = client.events;
+        long before = bed.backend.reads();
+
+        watch(1, false);
+        work();
+
+        assertThat(client.queuedBytes).isGreaterThan(LIMITS.readBytes());
+        assertThat(bed.backend.reads() - before).isEqualTo(client.events - queued + 1);
+    }
+
+    @Test
+    void manyWatchersOfOneLargeRevisionFillAStreamOnlyToItsBound() throws Exception {
+        int valueBytes = 500_000;
+        bed.put("k", "v".repeat(valueBytes));
+        for (int watcher = 0; watcher < 10; watcher++) watch(1, false);
+
+        work();
+
+        assertThat(client.events).isEqualTo((LIMITS.waitingBytes() + LIMITS.readBytes()) / valueBytes + 1);
+    }
 }
