@@ -52,6 +52,10 @@ class WatchReplayTest {
     private final WatchStream stream = bed.open(client);
     private int rounds;
 
+    private void fillHistory() {
+        for (int put = 0; put < REVISIONS; put++) bed.put("k", "v".repeat(VALUE_BYTES));
+    }
+
     private void watch(long start, boolean previous) {
         stream.request(
                 new WatchRequest.Create(Bytes.utf8("k"), Bytes.EMPTY, start, false, false, false, previous, 0, false));
@@ -69,7 +73,7 @@ class WatchReplayTest {
     @ParameterizedTest
     @CsvSource({"false, 1", "true, 1", "true, 5"})
     void eachWatcherOfAStreamReadsEachPairOnceAtMost(boolean previous, int watchers) throws Exception {
-        for (int put = 0; put < REVISIONS; put++) bed.put("k", "v".repeat(VALUE_BYTES));
+        fillHistory();
         long before = bed.backend.reads();
         for (int watcher = 0; watcher < watchers; watcher++) watch(1, previous);
 
@@ -89,7 +93,7 @@ class WatchReplayTest {
 
     @Test
     void aClientThatReadsNothingHasNoMoreReadForItThanItsStreamHolds() throws Exception {
-        for (int put = 0; put < REVISIONS; put++) bed.put("k", "v".repeat(VALUE_BYTES));
+        fillHistory();
         long before = bed.backend.reads();
         watch(1, false);
 
@@ -101,7 +105,7 @@ class WatchReplayTest {
 
     @Test
     void aStreamThatIsNearlyFullTakesAllThatARoundHasRead() throws Exception {
-        for (int put = 0; put < REVISIONS; put++) bed.put("k", "v".repeat(VALUE_BYTES));
+        fillHistory();
         watch(REVISIONS - LIMITS.waitingBytes() * 9 / 10 / VALUE_BYTES, false);
         work();
         int queued = client.events;

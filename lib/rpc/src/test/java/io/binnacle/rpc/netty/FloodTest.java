@@ -52,14 +52,16 @@ class FloodTest {
         RawClient client = server.serve(ECHO, NEVER).client();
         loopNanos.addAndGet(TimeUnit.SECONDS.toNanos(5));
         int stream = 1;
-        for (int at = 0; at < 20_200; at++, stream += 2) {
-            client.begin(stream, "/test.Test/Never");
-            client.cancel(stream);
+        for (int batch = 0; batch < 101; batch++, stream += 2) {
+            for (int at = 0; at < 200; at++, stream += 2) {
+                client.begin(stream, "/test.Test/Never");
+                client.cancel(stream);
+            }
+            client.expectEcho(stream, 3);
         }
-        client.expectEcho(stream, 3);
 
-        client.begin(stream + 2, "/test.Test/Never");
-        client.cancel(stream + 2);
+        client.begin(stream, "/test.Test/Never");
+        client.cancel(stream);
         assertSentAway(client);
     }
 
