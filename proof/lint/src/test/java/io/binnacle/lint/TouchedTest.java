@@ -1,6 +1,7 @@
 package io.binnacle.lint;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -23,6 +24,7 @@ class TouchedTest {
     void create() throws Exception {
         Path ci = Files.createDirectory(repository.resolve(".ci"));
         Files.copy(Path.of("../../.ci/touched"), ci.resolve("touched"));
+        Files.copy(Path.of("../../.ci/changed"), ci.resolve("changed"), COPY_ATTRIBUTES);
         write("proof/LogIT.java", "@Covers(seconds = 100, paths = \"wal/\")\n");
         write("proof/VoteIT.java", """
             @Covers(
