@@ -55,9 +55,6 @@ public interface BackendView {
      */
     boolean isCold();
 
-    /** Whether the value of a revision can be read without waiting for the disk. */
-    boolean isCached(long main, long sub);
-
     /** Receives the pairs of a scan. */
     @FunctionalInterface
     interface ScanVisitor {
@@ -66,10 +63,12 @@ public interface BackendView {
     }
 
     /** Reads values of revisions that are not tombstones. */
-    @FunctionalInterface
     interface RevisionReader {
         /** The encoded {@code KeyValue} stored under the revision; null if there is none. */
         @Nullable
         Bytes value(long main, long sub);
+
+        /** Whether the value can be read without waiting for the disk. */
+        boolean isCached(long main, long sub);
     }
 }

@@ -73,16 +73,6 @@ final class LayeredView implements BackendView {
     }
 
     @Override
-    public boolean isCached(long main, long sub) {
-        checkHeld();
-        for (WriteBuffer.Layer layer : layers) {
-            if (layer.findRevision(main, sub) != null) return true;
-        }
-        BoltBucket file = pin.bucket(Bucket.KEY);
-        return file == null || (!pin.isDamaged() && file.isCached(RevisionKey.put(main, sub)));
-    }
-
-    @Override
     public RevisionReader revisions() {
         checkHeld();
         BoltBucket file = pin.bucket(Bucket.KEY);
@@ -93,14 +83,9 @@ final class LayeredView implements BackendView {
         Check.that(pin.isHeld(), "read from a released view");
     }
 
-    /** Checks the buffers, then the cursor's current and next positions, and only then seeks. */
+    /** Looks in the buffers, and then in the file. */
     private final class Revisions implements RevisionReader {
         private final @Nullable BoltCursor cursor;
-
-        /** In a cold file, a wrong guess could cost a read from the disk. */
-        private final boolean triesNext = !pin.isCold();
-
-        private boolean placed;
 
         Revisions(@Nullable BoltCursor cursor) {
             this.cursor = cursor;
@@ -108,23 +93,34 @@ final class LayeredView implements BackendView {
 
         @Override
         public @Nullable Bytes value(long main, long sub) {
-            for (WriteBuffer.Layer layer : layers) {
-                Bytes found = layer.findRevision(main, sub);
-                if (found != null) return OverlayMap.isTombstone(found) ? null : found;
-            }
+            Bytes found = buffered(main, sub);
+            if (found != null) return OverlayMap.isTombstone(found) ? null : found;
             if (cursor == null) return null;
             Bytes key = RevisionKey.put(main, sub);
-            if (placed && triesNext && cursor.compareKey(key) < 0) {
-                placed = cursor.next();
-                if (placed && cursor.compareKey(key) == 0) return cursor.value();
+            return cursor.seek(key) && cursor.compareKey(key) == 0
+                    ? cursor.value()
+                    : underDamagedKey(cursor, main, sub);
+        }
+
+        @Override
+        public boolean isCached(long main, long sub) {
+            return cursor == null
+                    || buffered(main, sub) != null
+                    || (!pin.isDamaged() && cursor.isCached(RevisionKey.put(main, sub)));
+        }
+
+        private @Nullable Bytes buffered(long main, long sub) {
+            for (WriteBuffer.Layer layer : layers) {
+                Bytes found = layer.findRevision(main, sub);
+                if (found != null) return found;
             }
-            placed = cursor.seek(key);
-            return placed && cursor.compareKey(key) == 0 ? cursor.value() : underDamagedKey(cursor, main, sub);
+            return null;
         }
 
         /** See {@link RevisionKey#indexedSub}. */
         private @Nullable Bytes underDamagedKey(BoltCursor file, long main, long sub) {
-            for (placed = file.seek(RevisionKey.put(main, Integer.MAX_VALUE + 1L)); placed; placed = file.next()) {
+            Bytes first = RevisionKey.put(main, Integer.MAX_VALUE + 1L);
+            for (boolean more = file.seek(first); more; more = file.next()) {
                 Bytes key = file.key();
                 if (key.length() != RevisionKey.BYTES || RevisionKey.main(key) != main) break;
                 if (RevisionKey.indexedSub(key) == sub) return file.value();

@@ -53,9 +53,17 @@ final class ModelView implements BackendView {
 
     @Override
     public RevisionReader revisions() {
-        return (main, sub) -> {
-            reads.increment();
-            return get(Bucket.KEY, RevisionKey.put(main, sub));
+        return new RevisionReader() {
+            @Override
+            public @Nullable Bytes value(long main, long sub) {
+                reads.increment();
+                return get(Bucket.KEY, RevisionKey.put(main, sub));
+            }
+
+            @Override
+            public boolean isCached(long main, long sub) {
+                return true;
+            }
         };
     }
 
@@ -67,10 +75,5 @@ final class ModelView implements BackendView {
     @Override
     public boolean isCold() {
         return false;
-    }
-
-    @Override
-    public boolean isCached(long main, long sub) {
-        return true;
     }
 }

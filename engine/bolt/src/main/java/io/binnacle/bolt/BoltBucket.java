@@ -33,17 +33,6 @@ public final class BoltBucket {
         return index < 0 || page.isBucket(index) ? null : page.value(index);
     }
 
-    /** Whether the pages that a lookup of the key reads are in memory. Does not wait for the disk. */
-    public boolean isCached(Bytes key) {
-        long id = root;
-        for (int depth = 0; id != 0 && depth < BoltCursor.DEPTH_MAX; depth++) {
-            if (!pages.isCached(id)) return false;
-            Page page = load(id);
-            id = page.leaf ? 0 : page.child(page.childFor(key));
-        }
-        return true;
-    }
-
     /** Returns a single-threaded cursor positioned before the first key. */
     public BoltCursor cursor() {
         return new BoltCursor(this, BoltCursor.Copies.SINGLE, null);
@@ -82,6 +71,11 @@ public final class BoltBucket {
 
     Page rootPage() {
         return inline != null ? inline : load(root);
+    }
+
+    /** Whether loading the page would not wait for the disk. An inline root is always in memory. */
+    boolean isCached(long id) {
+        return inline != null || pages.isCached(id);
     }
 
     Page load(long id) {

@@ -1,6 +1,7 @@
 package io.binnacle.bolt;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.io.PageSource;
 import java.util.Arrays;
 import java.util.function.BiPredicate;
@@ -47,30 +48,53 @@ public final class BoltCursor {
     }
 
     public boolean first() {
-        depth = 0;
-        descend(bucket.rootPage(), true);
-        return settle(true);
+        return toEnd(true);
     }
 
     public boolean last() {
-        depth = 0;
-        descend(bucket.rootPage(), false);
-        return settle(false);
+        return toEnd(false);
     }
 
-    /** Moves to the first key greater than or equal to the given one. */
-    public boolean seek(Bytes key) {
+    private boolean toEnd(boolean first) {
         depth = 0;
-        Page page = bucket.rootPage();
-        while (!page.leaf) {
-            int at = page.childFor(key);
-            push(page, at);
-            page = bucket.load(page.child(at));
-        }
-        leaf = page;
-        int found = page.search(key);
+        leaf = null;
+        descend(bucket.rootPage(), first);
+        return settle(first);
+    }
+
+    /** Moves to the first key greater than or equal to the given one. A key near the last one costs less. */
+    public boolean seek(Bytes key) {
+        int found = Check.present(toLeaf(key, /* waits= */ true)).search(key);
         index = found >= 0 ? found : -found - 1;
         return settle(true);
+    }
+
+    /** Whether the pages on the way to the key are in memory. Does not wait for the disk, and loses the position. */
+    public boolean isCached(Bytes key) {
+        return toLeaf(key, /* waits= */ false) != null;
+    }
+
+    /**
+     * Goes up only as far as the key demands, and then down to its leaf, so it reads no page beside the key's path.
+     * Unless it {@code waits}, it returns null at a page that is not in memory.
+     */
+    private @Nullable Page toLeaf(Bytes key, boolean waits) {
+        Page page = leaf;
+        leaf = null;
+        while (page == null || !page.isFresh() || !page.surrounds(key)) {
+            if (depth == 0) {
+                page = waits || bucket.isCached(bucket.root()) ? bucket.rootPage() : null;
+                break;
+            }
+            page = pages[--depth];
+        }
+        while (page != null && !page.leaf) {
+            int at = page.childFor(key);
+            push(page, at);
+            page = waits || bucket.isCached(page.child(at)) ? bucket.load(page.child(at)) : null;
+        }
+        leaf = page;
+        return page;
     }
 
     public boolean next() {
@@ -141,8 +165,7 @@ public final class BoltCursor {
 
     /** Compares the current key with another, without copying; negative if the current key is smaller. */
     public int compareKey(Bytes other) {
-        Page page = here();
-        return page.compare(page.keyAt(index), page.keyLength(index), other);
+        return here().compareKey(index, other);
     }
 
     public boolean isBucket() {
@@ -169,6 +192,7 @@ public final class BoltCursor {
 
     private @Nullable Page neighbour(Page of, boolean forward) {
         int leafDepth = depth;
+        leaf = null; // if a load fails, the path is no longer its own
         while (depth > 0) {
             Page branch = pages[depth - 1];
             if (branch == null) throw new IllegalStateException("no page on the path");

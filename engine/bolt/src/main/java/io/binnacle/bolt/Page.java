@@ -81,6 +81,11 @@ final class Page {
         this.period = period;
     }
 
+    /** Whether it needs no {@link #recheck}, and so can be taken to be in memory. */
+    boolean isFresh() {
+        return mapping == null || mapping.period() == period;
+    }
+
     /** Checks a mapped page again if it may have been read from the disk since. */
     void recheck() {
         if (mapping != null) mapping.recheck(this, period);
@@ -162,10 +167,7 @@ final class Page {
         int high = count - 1;
         while (low <= high) {
             int middle = (low + high) >>> 1;
-            int element = element(middle) + (leaf ? 4 : 0);
-            long place = memory.getLong(element); // pos and key length are adjacent
-            long at = element(middle) + (place & 0xffffffffL);
-            int order = compare((int) at, inside(middle, at, (int) (place >>> 32)), key);
+            int order = compareKey(middle, key);
             if (order < 0) {
                 low = middle + 1;
             } else if (order > 0) {
@@ -175,6 +177,18 @@ final class Page {
             }
         }
         return -low - 1;
+    }
+
+    /** Whether the key lies between the page's first and last keys, or is one of them. */
+    boolean surrounds(Bytes key) {
+        return count > 0 && compareKey(count - 1, key) >= 0 && compareKey(0, key) <= 0;
+    }
+
+    /** Negative if the element's key is the smaller one. */
+    int compareKey(int index, Bytes key) {
+        long place = memory.getLong(element(index) + (leaf ? 4 : 0)); // pos and key length are adjacent
+        long at = element(index) + (place & 0xffffffffL);
+        return compare((int) at, inside(index, at, (int) (place >>> 32)), key);
     }
 
     /** The branch element to follow for a key: the last one whose key is not greater, or else the first. */

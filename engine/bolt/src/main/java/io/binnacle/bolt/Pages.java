@@ -143,6 +143,11 @@ final class Pages {
         return new Page(memory, 0, id, (header & 0xffff) == Page.LEAF, (int) header >>> 16, span);
     }
 
+    /** See {@link PageSource#period}. */
+    int period() {
+        return source.period();
+    }
+
     /** See {@link Page#recheck}. */
     void recheck(Page page, int checkedIn) {
         int period = source.period();

@@ -234,7 +234,9 @@ final class ChecksumTest {
             BoltBucket tree = Check.present(state.bucket(TREE));
             BoltBucket inline = Check.present(state.bucket(INLINE));
             BoltCursor resting = tree.cursor();
+            BoltCursor seeking = tree.cursor();
             assertThat(resting.seek(Bytes.utf8("k30"))).isTrue();
+            assertThat(seeking.seek(Bytes.utf8("k30"))).isTrue();
             BoltWriter early = file.begin();
             early.put(TREE, Bytes.utf8("k30a"), Bytes.EMPTY); // leaves the large value in the mapping
             raw.seek(indexOf(Files.readAllBytes(path), MARK));
@@ -244,6 +246,7 @@ final class ChecksumTest {
             while (!isRefused(() -> tree.get(Bytes.utf8("k30")))) Check.that(System.nanoTime() < deadline, "served");
 
             assertThat(isRefused(resting::next)).isTrue();
+            assertThat(isRefused(() -> seeking.seek(Bytes.utf8("k30")))).isTrue();
             assertThat(tree.get(Bytes.utf8("k10"))).isEqualTo(Bytes.utf8("value of key 10"));
             assertThat(Check.present(file.damage()).remains().stream().map(Map.Entry::getKey))
                     .contains(Bytes.utf8("k30"));

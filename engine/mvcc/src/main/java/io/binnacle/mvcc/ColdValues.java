@@ -6,6 +6,7 @@ import io.binnacle.api.kv.Op;
 import io.binnacle.api.kv.Put;
 import io.binnacle.api.kv.Range;
 import io.binnacle.api.kv.Txn;
+import io.binnacle.backend.BackendView;
 import io.binnacle.base.Bytes;
 import io.binnacle.mvcc.index.IndexCursor;
 import io.binnacle.mvcc.index.KeyRange;
@@ -30,6 +31,7 @@ public final class ColdValues {
     private static final long LATEST = 0;
 
     private final MvccView view;
+    private final BackendView.RevisionReader reader;
     private final List<Value> found = new ArrayList<>();
     private final boolean writes;
     private int keysLeft = KEYS_MAX;
@@ -38,6 +40,7 @@ public final class ColdValues {
 
     public ColdValues(MvccView view, Op request) {
         this.view = view;
+        this.reader = view.backend().revisions();
         this.writes = request instanceof Txn txn && !RequestCheck.readOnly(txn);
         Queue<Op> ops = new ArrayDeque<>(List.of(request));
         while (!ops.isEmpty()) add(ops.remove(), ops);
@@ -91,7 +94,7 @@ public final class ColdValues {
         IndexCursor keys = view.index().cursor(KeyRange.of(key, end), revision > 0 ? revision : view.revision());
         for (long left = limit; left > 0 && keysLeft > 0 && keys.next(); left--, keysLeft--) {
             KeyRevision each = keys.revision();
-            if ((values || each.leased()) && !view.backend().isCached(each.main(), each.sub())) {
+            if ((values || each.leased()) && !reader.isCached(each.main(), each.sub())) {
                 found.add(new Value(keys.key(), each.copy()));
             }
         }

@@ -93,7 +93,7 @@ public final class WriteTxn implements ReadState {
             values = before.revisions();
         }
         BackendView view = Check.present(before);
-        if (!view.isCached(revision.main(), revision.sub())) {
+        if (!values.isCached(revision.main(), revision.sub())) {
             store.awaitDisk(() -> view.revisions().value(revision.main(), revision.sub()));
         }
         return ViewReads.present(values.value(revision.main(), revision.sub()), revision);

@@ -35,8 +35,7 @@ final class PreviousPairs implements AutoCloseable {
         MvccView from = view();
         if (revision < from.compactRevision()) return null;
         if (!from.index().findLive(key, revision, cell)) return null;
-        if (values == null) values = from.backend().revisions();
-        Bytes pair = Check.present(Check.present(values).value(cell.main(), cell.sub()));
+        Bytes pair = Check.present(values().value(cell.main(), cell.sub()));
         bytes += pair.length();
         return pair;
     }
@@ -46,7 +45,12 @@ final class PreviousPairs implements AutoCloseable {
         MvccView from = view();
         return from.backend().isCold()
                 && from.index().findLive(key, revision, cell)
-                && !from.backend().isCached(cell.main(), cell.sub());
+                && !values().isCached(cell.main(), cell.sub());
+    }
+
+    private BackendView.RevisionReader values() {
+        if (values == null) values = view().backend().revisions();
+        return values;
     }
 
     private MvccView view() {
