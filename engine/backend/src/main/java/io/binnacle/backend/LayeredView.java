@@ -104,6 +104,7 @@ final class LayeredView implements BackendView {
 
         @Override
         public boolean isCached(long main, long sub) {
+            checkHeld();
             return cursor == null
                     || buffered(main, sub) != null
                     || (!pin.isDamaged() && cursor.isCached(RevisionKey.put(main, sub)));

@@ -56,15 +56,23 @@ public final class BoltCursor {
     }
 
     private boolean toEnd(boolean first) {
-        depth = 0;
-        leaf = null;
+        leavePath();
         descend(bucket.rootPage(), first);
         return settle(first);
     }
 
-    /** Moves to the first key greater than or equal to the given one. A key near the last one costs less. */
+    private void leavePath() {
+        depth = 0;
+        leaf = null;
+    }
+
+    /** Moves to the first key greater than or equal to the given one. A stored key near the last one costs less. */
     public boolean seek(Bytes key) {
         int found = Check.present(toLeaf(key, /* waits= */ true)).search(key);
+        if (found < 0) { // the pages that it held may have a damaged key, which only the root's path gets around
+            leavePath();
+            found = Check.present(toLeaf(key, /* waits= */ true)).search(key);
+        }
         index = found >= 0 ? found : -found - 1;
         return settle(true);
     }

@@ -81,9 +81,9 @@ final class Page {
         this.period = period;
     }
 
-    /** Whether it needs no {@link #recheck}, and so can be taken to be in memory. */
+    /** Whether it is as good as a new load, and can be taken to be in memory. */
     boolean isFresh() {
-        return mapping == null || mapping.period() == period;
+        return mapping == null || mapping.isRecent(id);
     }
 
     /** Checks a mapped page again if it may have been read from the disk since. */

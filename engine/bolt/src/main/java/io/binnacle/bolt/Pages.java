@@ -143,9 +143,9 @@ final class Pages {
         return new Page(memory, 0, id, (header & 0xffff) == Page.LEAF, (int) header >>> 16, span);
     }
 
-    /** See {@link PageSource#period}. */
-    int period() {
-        return source.period();
+    /** Whether a mapped page was checked a moment ago, and has not been evicted since. */
+    boolean isRecent(long id) {
+        return recent.has(id, source.period());
     }
 
     /** See {@link Page#recheck}. */
@@ -217,7 +217,7 @@ final class Pages {
 
     /** Whether {@link #load} would not wait for the disk. A page that was read a moment ago needs no question. */
     boolean isCached(long id) {
-        if (recent.has(id, source.period())) return true;
+        if (isRecent(id)) return true;
         if (!isCached(id, 1)) return false;
         long span = span(id);
         return span == 1 || isCached(id, span);

@@ -97,6 +97,19 @@ final class SeekTest {
         assertThat(sought).as("%d keys", keys.size()).isLessThan(2 * scanned);
     }
 
+    @Test
+    void aLeafWhoseLastKeyHasGrownHidesNoOtherKey() {
+        Page leaf = bucket.load(bucket.load(bucket.rootPage().child(0)).child(0));
+        keys.remove(leaf.key(leaf.count - 1));
+        leaf.memory.put(leaf.keyAt(leaf.count - 1), (byte) '9');
+        int gapAt = Page.HEADER_BYTES + leaf.count * Page.ELEMENT_BYTES;
+        leaf.memory.putInt(gapAt, Checksum.of(leaf.memory, gapAt, leaf.usedBytes())); // as if etcd had written it
+
+        BoltCursor cursor = bucket.cursor();
+        for (Bytes key : keys)
+            assertThat(cursor.seek(key) ? cursor.key() : null).isEqualTo(key);
+    }
+
     /** Mostly in the same leaf or branch, and sometimes beyond either end. */
     private int near(int number) {
         int reach = 1 << random.nextInt(14);
