@@ -21,12 +21,12 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-          fetch-depth: 0 # the change is a pull request, or else the last day's commits
+          fetch-depth: 0 # the last day's commits choose the long tests
       - uses: ./.github/check-tools
       # Root installs packages, and gives tests their own networks and mounts.
       - run: |
           sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "JAVA_HOME_17_X64=$JAVA_HOME_17_X64" "JAVA_HOME_21_X64=$JAVA_HOME_21_X64" \
-            sh -c '.ci/run --clone ${{ github.event.pull_request && '--since HEAD^' || '' }} && samples/check'
+            sh -c '.ci/run --clone && bin/lint layout && bin/lint bugs && samples/check'
 
   # The samples on every system, and the programs wherever they have launchers.
   systems:
