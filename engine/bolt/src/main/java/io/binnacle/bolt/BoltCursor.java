@@ -68,8 +68,9 @@ public final class BoltCursor {
 
     /** Moves to the first key greater than or equal to the given one. A stored key near the last one costs less. */
     public boolean seek(Bytes key) {
+        boolean hadPath = depth > 0;
         int found = Check.present(toLeaf(key, /* waits= */ true)).search(key);
-        if (found < 0) { // the pages that it held may have a damaged key, which only the root's path gets around
+        if (found < 0 && hadPath) { // its pages may have a damaged key, which only the root's path gets around
             leavePath();
             found = Check.present(toLeaf(key, /* waits= */ true)).search(key);
         }

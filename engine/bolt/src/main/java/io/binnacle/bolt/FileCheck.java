@@ -116,7 +116,7 @@ final class FileCheck {
     }
 
     private static int compare(Page a, int aIndex, Page b, int bIndex) {
-        return a.compare(a.keyAt(aIndex), a.keyLength(aIndex), b.key(bIndex));
+        return a.compareKey(aIndex, b.key(bIndex));
     }
 
     private boolean reach(long id) {

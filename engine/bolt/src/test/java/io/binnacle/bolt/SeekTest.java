@@ -98,6 +98,16 @@ final class SeekTest {
     }
 
     @Test
+    void aNewCursorReadsNoMoreForAnAbsentKeyThanForAStoredOne() {
+        long before = disk.reads();
+        assertThat(bucket.cursor().seek(key(2))).isTrue();
+        long stored = disk.reads() - before;
+
+        assertThat(bucket.cursor().seek(key(1))).isTrue();
+        assertThat(disk.reads() - before - stored).isEqualTo(stored);
+    }
+
+    @Test
     void aLeafWhoseLastKeyHasGrownHidesNoOtherKey() {
         Page leaf = bucket.load(bucket.load(bucket.rootPage().child(0)).child(0));
         keys.remove(leaf.key(leaf.count - 1));
