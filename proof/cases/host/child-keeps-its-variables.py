@@ -3,6 +3,8 @@
 The command that it runs gets those variables, the locale and any other variable as they were.
 """
 
+# @Covers(seconds = 10, paths = {"bin/.jdk", "bin/.host", "bin/.tool"})
+
 import os
 
 from harness import BIN, end, expect, run, sole

@@ -3,6 +3,8 @@
 Real etcd's script needs the package bash-completion.
 """
 
+# @Covers(seconds = 3, paths = {"toolkit/cli"})
+
 import os
 import pty
 import re

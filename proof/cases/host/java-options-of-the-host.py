@@ -3,6 +3,8 @@
 Hosts, CI runners and Kubernetes namespaces set it for their own Java programs: a collector, or a monitoring agent.
 """
 
+# @Covers(seconds = 12, paths = {"bin/.jdk", "bin/.host", "bin/.tool", "bin/etcd"})
+
 from pathlib import Path
 
 from harness import SCRATCH, end, expect, run, tool

@@ -3,6 +3,8 @@
 NEWER_JDK may name such a JDK. Otherwise a script around today's stands in for one. It does not apply to real etcd.
 """
 
+# @Covers(seconds = 12, paths = {"bin/.jdk", "bin/.host", "bin/etcd"})
+
 import os
 from pathlib import Path
 

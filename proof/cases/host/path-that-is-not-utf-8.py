@@ -3,6 +3,8 @@
 Real etcd's programs work there instead.
 """
 
+# @Covers(seconds = 5, paths = {"bin/.jdk", "bin/.host"})
+
 import os
 from pathlib import Path
 

@@ -3,6 +3,8 @@
 Most guides install etcd by copying its programs from the archive to /usr/local/bin.
 """
 
+# @Covers(seconds = 1, paths = {"bin/etcd", "bin/binnacle"})
+
 import re
 import shutil
 

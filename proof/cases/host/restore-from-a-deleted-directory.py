@@ -3,6 +3,8 @@
 A relative name then leads nowhere, and nothing is made under it elsewhere.
 """
 
+# @Covers(seconds = 12, paths = {"bin/.jdk", "bin/.host", "bin/.tool"})
+
 import os
 
 from harness import SCRATCH, end, expect, sole, tool, wipe

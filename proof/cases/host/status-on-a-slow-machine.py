@@ -1,5 +1,7 @@
 """Each answer of a sound member takes a third of --command-timeout. `status` must not call that a lost quorum."""
 
+# @Covers(seconds = 19, paths = {"client/status", "client/diagnosis"})
+
 import socket
 import time
 from contextlib import suppress

@@ -3,6 +3,8 @@
 The kernel's switch is set here as systemd sets it, and the member inherits it.
 """
 
+# @Covers(seconds = 1, paths = {"bin/.jdk", "bin/.host"})
+
 import ctypes
 
 from harness import Member, end, skip

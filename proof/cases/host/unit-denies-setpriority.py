@@ -3,6 +3,8 @@
 etcd never calls it. The same filter is set here for that call, on two processors, and the member inherits it.
 """
 
+# @Covers(seconds = 11, paths = {"io/CallFilter", "io/ThreadPriority"})
+
 import ctypes
 import os
 import platform

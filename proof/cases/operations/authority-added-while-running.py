@@ -3,6 +3,8 @@
 etcd 3.7.3 fails, and has it in its backlog: etcd-io/etcd#11555, and pull 21074, which was closed unmerged.
 """
 
+# @Covers(seconds = 8, paths = {"lib/tls/src/main"})
+
 from pathlib import Path
 
 from harness import PORT, end, expect, sole, until

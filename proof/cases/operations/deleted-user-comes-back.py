@@ -3,6 +3,8 @@
 While the second snapshot waits for its turn, `status` must fail. A service that is stopped must take it first.
 """
 
+# @Covers(seconds = 24, paths = {"etcdbrctl/backup"})
+
 from harness import BIN, Process, end, expect, require, sole, stop, until
 from harness.backups import STORE, Site, etcdbrctl
 

@@ -3,6 +3,8 @@
 etcd keeps 150 descriptors for its files and lets further clients wait. Those that are connected go on working.
 """
 
+# @Covers(seconds = 51, paths = {"HostShares", "SpareConnections"})
+
 import socket
 import time
 

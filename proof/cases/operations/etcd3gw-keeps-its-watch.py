@@ -3,6 +3,8 @@
 It parses each HTTP chunk as JSON, and its watch ends without a word if that fails.
 """
 
+# @Covers(seconds = 11, paths = {"jsonapi/src/main"})
+
 import site
 import sysconfig
 from typing import Any

@@ -3,6 +3,8 @@
 Here only the proxy knows the member's name, as behind a bastion. See etcd-io/etcd#12174 and #20889.
 """
 
+# @Covers(seconds = 6, paths = {"lib/client/src/main"})
+
 import socket
 
 from harness import PORT, end, expect, sole, tool

@@ -4,6 +4,8 @@ The acknowledged puts after it are only in the log. A sector that was never writ
 etcd fails this: it takes both for a torn write.
 """
 
+# @Covers(seconds = 14, paths = {"engine/wal/src/main"})
+
 import shutil
 
 from harness import Member, end, kill, real, sole, stop

@@ -4,6 +4,8 @@ While it runs, it must refuse that value and a snapshot, serve the rest, and say
 and the tools must refuse them too. etcd serves the wrong value, and serves without a login.
 """
 
+# @Covers(seconds = 23, paths = {"engine/bolt/src/main"})
+
 import shutil
 
 from harness import end, expect, kill, sole, stop, tool, until

@@ -3,6 +3,8 @@
 etcd takes that well within the limit, so no put may be refused.
 """
 
+# @Covers(seconds = 44, paths = {"mvcc/index", "IndexMemory"})
+
 from harness import end, expect, puts, sole
 
 member = sole("--max-txn-ops=1000", env={"BINNACLE_JAVA_OPTS": "-XX:MaxRAM=128m"})

@@ -5,6 +5,8 @@ borders are compared. A chunk that has only a response's closing newline does no
 member has 512 MiB, so that it reads the largest response from the store while it sends it.
 """
 
+# @Covers(seconds = 20, paths = {"jsonapi/src/main"})
+
 import http.client
 import json
 import socket

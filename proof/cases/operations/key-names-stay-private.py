@@ -3,6 +3,8 @@
 That includes a prefix that the autopilot refuses, though its alert must still fire. etcd names no keys on any page.
 """
 
+# @Covers(seconds = 32, paths = {"etcd/http", "etcd/metrics"})
+
 from harness import BIN, PORT, Process, end, expect, sole, until
 from harness.servers import Server
 

@@ -3,6 +3,8 @@
 The member has the chart's defaults, 512 MiB and no limit on processors, and the node has 96.
 """
 
+# @Covers(seconds = 4, paths = {"rpc/flow", "base/Parallelism"})
+
 from pathlib import Path
 
 from harness import end, sole

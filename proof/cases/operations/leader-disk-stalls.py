@@ -4,6 +4,8 @@ The member fails /readyz but not yet /livez, a client that knows all three is ne
 again without a restart.
 """
 
+# @Covers(seconds = 27, paths = {"member/replication/raftlog", "member/state/health"})
+
 from harness import cluster, end, expect, leader_first, tool, until
 
 three = cluster(3, sync_seconds=0, env={"BINNACLE_AUTOPILOT_ACTIONS": "shed-clients=on"})

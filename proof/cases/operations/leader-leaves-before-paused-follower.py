@@ -3,6 +3,8 @@
 Twenty puts wait in that follower's sockets. The cluster has a quorum all the time, so none may fail. etcd fails them.
 """
 
+# @Covers(seconds = 17, paths = {"member/replication/cluster"})
+
 import json
 
 from harness import b64, cluster, end, leader_first, until

@@ -3,6 +3,8 @@
 etcd fails this where another permission begins at the same key: it keeps the wider one.
 """
 
+# @Covers(seconds = 15, paths = {"member/state/credentials"})
+
 from harness import end, members, real, serving, until
 
 ours, etcd = members(2)

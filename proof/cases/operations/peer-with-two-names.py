@@ -4,6 +4,8 @@ A pod behind two headless services has two PTR records (openshift/hypershift#847
 first (etcd-io/etcd#12562 uses one for this check).
 """
 
+# @Covers(seconds = 15, paths = {"lib/tls/src/main"})
+
 import time
 
 from harness import Member, end, expect

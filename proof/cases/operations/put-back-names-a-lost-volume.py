@@ -4,6 +4,8 @@ Kubernetes marks the claim Lost once it is put back. So put-back must name the v
 etcd has no counterpart.
 """
 
+# @Covers(seconds = 21, paths = {"cli/recover"})
+
 import json
 
 from harness import end, sole

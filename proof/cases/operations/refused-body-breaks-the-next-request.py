@@ -3,6 +3,8 @@
 That holds for a slow client too, and for one that has asked to close the connection afterwards.
 """
 
+# @Covers(seconds = 11, paths = {"rpc/netty"})
+
 import time
 from collections.abc import Iterator
 

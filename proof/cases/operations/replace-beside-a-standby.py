@@ -1,5 +1,7 @@
 """One of three voters is lost while a standby has the only place for a learner. `member replace` must still succeed."""
 
+# @Covers(seconds = 73, paths = {"cli/member", "member/safety/standby"})
+
 from harness import BIN, EXISTING, Process, cluster, end, memory, until, wipe
 from harness.standbys import Standby
 

@@ -3,6 +3,8 @@
 Peer URLs and certificates go by name (etcd-io/etcd#15929, #7798). etcd needs a few seconds, and 60 are allowed.
 """
 
+# @Covers(seconds = 33, paths = {"Lookups"})
+
 import time
 
 from harness import end, members, stop, until

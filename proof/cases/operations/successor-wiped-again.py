@@ -3,6 +3,8 @@
 It must rejoin once more, and put no empty directories aside. It does not apply to real etcd, which has no rejoin.
 """
 
+# @Covers(seconds = 66, paths = {"member/safety/guard", "autopilot/membership"})
+
 import time
 
 from harness import FULL, broken, cluster, end, expect, memory, puts, until, wipe

@@ -3,6 +3,8 @@
 Fails on etcd 3.7.3 too, whose etcdctl panics.
 """
 
+# @Covers(seconds = 12, paths = {"tools/etcdctl/src/main"})
+
 from harness import end, sole
 from harness.processes import tool
 

@@ -4,6 +4,8 @@ A member that waits instead must say that this lasts, and print a command that e
 command: there is no shell and no "touch" in it.
 """
 
+# @Covers(seconds = 25, paths = {"member/safety/guard", "cli/directory"})
+
 import re
 import shlex
 from pathlib import Path

@@ -3,6 +3,8 @@
 etcd wrote the value, so no checksum can show that it is wrong. By default, etcd notices nothing.
 """
 
+# @Covers(seconds = 28, paths = {"member/safety/hashes", "client/diagnosis"})
+
 from harness import BIN, cluster, end, real, stop, until
 
 m1, _, m3 = all_three = cluster(3, "--bcrypt-cost=4", program=real(37))

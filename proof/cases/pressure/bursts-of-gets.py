@@ -4,6 +4,8 @@ They use one connection or many, and gRPC or JSON. So they do with small puts th
 must be answered, as by etcd.
 """
 
+# @Covers(seconds = 52, paths = {"rpc/flow"})
+
 import time
 from collections import Counter
 from collections.abc import Callable

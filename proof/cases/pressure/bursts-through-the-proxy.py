@@ -4,6 +4,8 @@ Reads must all be answered, also of many values that the proxy would cache. So m
 responses, and each must take effect once.
 """
 
+# @Covers(seconds = 115, paths = {"proxy/grpc"})
+
 from collections import Counter
 from contextlib import suppress
 

@@ -4,6 +4,8 @@ A member has 32 processors and ample memory. Sixteen clients watch a prefix, and
 keys, puts one key, and compacts to that revision.
 """
 
+# @Covers(seconds = 21, paths = {"mvcc/watch"})
+
 import time
 from collections.abc import Iterator
 

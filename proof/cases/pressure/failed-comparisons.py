@@ -4,6 +4,8 @@ They are those of Kubernetes: if the key is unchanged, delete it, else get it. E
 add up to more than the member's heap. All must be answered, as by etcd.
 """
 
+# @Covers(seconds = 22, paths = {"rpc/flow", "member/serving/admission"})
+
 from collections import Counter
 from contextlib import suppress
 

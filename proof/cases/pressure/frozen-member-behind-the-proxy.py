@@ -4,6 +4,8 @@ One client sends 60 puts of 1 MB without a deadline, so that a third of them wai
 puts 30 kB. etcd serves two of every three.
 """
 
+# @Covers(seconds = 21, paths = {"proxy/grpc"})
+
 from harness import BIN, PORT, cluster, end, leader_first, until
 from harness.grpc import Writer
 from harness.servers import Server

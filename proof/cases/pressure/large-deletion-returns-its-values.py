@@ -4,6 +4,8 @@ The deletion has taken effect, so this response is the only place that still has
 etcd's does.
 """
 
+# @Covers(seconds = 37, paths = {"member/serving/service"})
+
 from harness import end, memory, require, sole, until
 from harness.grpc import DATA, END_STREAM, HEADERS, USUAL_WINDOW, WIDE_WINDOW, Channel, field
 

@@ -3,6 +3,8 @@
 etcd widens the windows of its streams to fit the link.
 """
 
+# @Covers(seconds = 9, paths = {"ReceiveWindows"})
+
 import queue
 import time
 

@@ -7,6 +7,8 @@ fast watcher's events on at once. When the others have left, those that remain m
 etcd's proxy takes about 2 GiB for this, and its events can be late.
 """
 
+# @Covers(seconds = 40, paths = {"proxy/grpc"})
+
 import re
 import socket
 import threading

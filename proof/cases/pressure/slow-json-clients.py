@@ -4,6 +4,8 @@ Each keeps reading or sending, so none may be closed, even if the member is paus
 this.
 """
 
+# @Covers(seconds = 46, paths = {"rpc/flow", "jsonapi/src/main"})
+
 import http.client
 import json
 import socket

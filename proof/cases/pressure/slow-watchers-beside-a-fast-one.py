@@ -4,6 +4,8 @@ Another client, on a fast link, watches another key. Its events must come at onc
 150 MiB for this.
 """
 
+# @Covers(seconds = 38, paths = {"rpc/flow", "mvcc/watch"})
+
 import re
 import time
 from collections.abc import Iterator

@@ -3,6 +3,8 @@
 They wait for as long as the leader stays. That must not keep other large writes waiting, as it does not on etcd.
 """
 
+# @Covers(seconds = 18, paths = {"rpc/flow", "member/serving/service"})
+
 from harness import b64, beside, end, expect, memory, sole, until
 
 CANDIDATES, LARGE = 30, 1_000_000

@@ -4,6 +4,8 @@ A heartbeat carries it past the old revision, and it is compacted. It must stay 
 the same writes as before, and a restore must give the lost data.
 """
 
+# @Covers(seconds = 45, paths = {"tools/etcdbrctl/src/main", "engine/archive/src/main"})
+
 import shutil
 
 from harness import stop

@@ -3,6 +3,8 @@
 A reboots, and its backup stores that last write. Status must fail and a restore must ask, until a person has ruled.
 """
 
+# @Covers(seconds = 68, paths = {"tools/etcdbrctl/src/main", "engine/archive/src/main"})
+
 from harness import expect, kill, stop
 from harness.backups import Site, back_up, etcdbrctl, plain_restore_gives
 

@@ -4,6 +4,8 @@ It asks for the revision after the last that it saw. If the revision went back, 
 would get neither the later writes nor an error.
 """
 
+# @Covers(seconds = 25, paths = {"engine/restore/src/main", "toolkit/restore"})
+
 import http.client
 import json
 

@@ -3,6 +3,8 @@
 Neither login asks the metadata service, not even for the region that defaults_mode = auto wants to know.
 """
 
+# @Covers(seconds = 19, paths = {"cloud/s3"})
+
 import calendar
 import hashlib
 import json

@@ -1,5 +1,7 @@
 """With the only full snapshot in Glacier, status fails and names the cause."""
 
+# @Covers(seconds = 33, paths = {"archive/ArchiveHealth"})
+
 from harness import end, sole
 from harness.clouds import KEYS, S3, Cloud, error
 

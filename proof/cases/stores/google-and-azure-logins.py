@@ -3,6 +3,8 @@
 Only --store-login machine asks the metadata service. Azure's first answers with 410, as it does during an update.
 """
 
+# @Covers(seconds = 51, paths = {"cloud/gcs", "cloud/azure"})
+
 import json
 import os
 import time

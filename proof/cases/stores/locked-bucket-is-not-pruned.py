@@ -1,5 +1,7 @@
 """Under a bucket lock of Cloudflare's R2, a backup succeeds, and status says that pruning has freed nothing."""
 
+# @Covers(seconds = 38, paths = {"cloud/s3", "archive/ArchiveHealth"})
+
 from harness import end, require, sole
 from harness.clouds import KEYS, S3, Cloud, error
 

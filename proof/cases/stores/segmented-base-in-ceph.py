@@ -1,5 +1,7 @@
 """A backup of several parts can be restored from a Swift that lists it with the size of its manifest."""
 
+# @Covers(seconds = 35, paths = {"cloud/swift"})
+
 import os
 
 from harness import end, require, sole
