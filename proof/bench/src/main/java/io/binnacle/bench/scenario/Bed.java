@@ -91,6 +91,16 @@ public record Bed(List<String> command, Path directory, Scale scale) {
         return run;
     }
 
+    /**
+     * Plays a tenth of the scenario, and leaves nothing behind. The load generator is a JVM too: until it is compiled it
+     * takes much of a small machine, and its own backlog would count against the server that runs first.
+     */
+    public void rehearse(Scenario scenario) throws IOException, InterruptedException {
+        if (scale.isQuick()) return;
+        var _ = scenario.run(new Bed(command, directory, new Scale(Math.min(10 * scale.part(), Scale.QUICK_PART))));
+        clear();
+    }
+
     /** Deletes everything the runs left behind. */
     public void clear() throws IOException {
         Directories.delete(directory);
