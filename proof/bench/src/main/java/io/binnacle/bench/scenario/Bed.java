@@ -92,8 +92,8 @@ public record Bed(List<String> command, Path directory, Scale scale) {
     }
 
     /**
-     * Plays a tenth of the scenario, and leaves nothing behind. The load generator is a JVM too: until it is compiled it
-     * takes much of a small machine, and its own backlog would count against the server that runs first.
+     * Plays a tenth of the scenario, and leaves nothing behind. The load generator is a JVM too. Until it is compiled,
+     * it takes much of a small machine, and its own backlog would count against the server that runs first.
      */
     public void rehearse(Scenario scenario) throws IOException, InterruptedException {
         if (scale.isQuick()) return;

@@ -25,8 +25,11 @@ final class DataMishaps {
 
     /** Restores all hosts, at once or in turn beside the old members. */
     static void restore(TwinSite site, List<Node> order, SplittableRandom random) throws IOException, TwinSite.Failed {
+        String oldToken = site.token;
         prepareRestore(site, order, random);
-        boolean inTurn = random.nextBoolean();
+        // Under the old token, etcd's last host panics for good unless it happens to lead. So two sites of etcd cannot
+        // be compared on that.
+        boolean inTurn = random.nextBoolean() && !(site.hasStandby() && site.token.equals(oldToken));
         if (!inTurn) order.forEach(Node::kill);
         for (Node host : order) {
             site.restore(host);
