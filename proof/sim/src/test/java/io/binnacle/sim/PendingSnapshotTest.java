@@ -93,6 +93,30 @@ class PendingSnapshotTest {
         finishInstall(installing);
     }
 
+    /** With over 5,000 entries to apply, it would refuse its first clients' writes. */
+    @Test
+    void aMemberThatStartsByASnapshotIsReadyOnlyWithWhatWasWrittenDuringTheInstall() throws Exception {
+        script.keepLog(10, 5, 64 << 10);
+        Host leader = script.found(3);
+        Host away = script.follower();
+        long id = script.id(away);
+        away.kill(false);
+        script.core.putAll(leader, 100, "v");
+        script.run(SECOND);
+        script.start(away);
+        script.core.stall(away, "apply", INSTALL_NANOS);
+        script.core.awaitMatch(id);
+        for (int batch = 0; batch < 12; batch++) script.core.putAll(leader, 500, "meanwhile");
+        long written = script.core.applied(leader);
+        script.run(10 * SECOND);
+        assertThat(raft(away).snapshotStage()).isEqualTo(SnapshotStage.STORED);
+
+        away.resume();
+        script.awaitReady(away);
+
+        assertThat(script.core.applied(away)).isGreaterThanOrEqualTo(written);
+    }
+
     @Test
     void aMemberThatInstallsASnapshotTakesNoHandOver() throws Exception {
         Host installing = installing();

@@ -130,12 +130,12 @@ final class Publication implements Agent {
     }
 
     /**
-     * Handles a snapshot from the leader. If it already includes the proposal, that entry is never applied locally and
-     * no response will arrive.
+     * Proposes again after a snapshot, which may include the proposal, so that no response will arrive. The snapshot
+     * itself does not make the member ready: any number of entries may have been committed during its install.
      */
     private void takenOver() {
         asked = null;
-        if (isListed()) succeeded();
+        if (!member.health().isReady()) begin();
     }
 
     private boolean isListed() {
