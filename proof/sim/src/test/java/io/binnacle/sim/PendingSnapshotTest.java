@@ -93,28 +93,31 @@ class PendingSnapshotTest {
         finishInstall(installing);
     }
 
-    /** With over 5,000 entries to apply, it would refuse its first clients' writes. */
+    /** If it waited for a further commit, which needs its vote, the cluster would stay without a leader. */
     @Test
-    void aMemberThatStartsByASnapshotIsReadyOnlyWithWhatWasWrittenDuringTheInstall() throws Exception {
+    void aMemberOnACopyVotesOnceItHasInstalledASnapshot() throws Exception {
         script.keepLog(10, 5, 64 << 10);
         Host leader = script.found(3);
-        Host away = script.follower();
-        long id = script.id(away);
-        away.kill(false);
+        Host moved = script.follower();
+        long id = script.id(moved);
+        script.run(5 * SECOND);
+        moved.kill(false);
+        moved.disk().renewFiles();
         script.core.putAll(leader, 100, "v");
         script.run(SECOND);
-        script.start(away);
-        script.core.stall(away, "apply", INSTALL_NANOS);
+        script.start(moved);
+        script.until("it has its own log", () -> script.published(moved).appliedTerm() > 1);
+        script.core.stall(moved, "apply", INSTALL_NANOS);
         script.core.awaitMatch(id);
-        for (int batch = 0; batch < 12; batch++) script.core.putAll(leader, 500, "meanwhile");
-        long written = script.core.applied(leader);
+        leader.kill(false);
         script.run(10 * SECOND);
-        assertThat(raft(away).snapshotStage()).isEqualTo(SnapshotStage.STORED);
+        assertThat(script.leading()).isNull();
 
-        away.resume();
-        script.awaitReady(away);
+        moved.resume();
+        script.awaitReady(moved);
+        script.put(moved, "k", "served");
 
-        assertThat(script.core.applied(away)).isGreaterThanOrEqualTo(written);
+        assertThat(script.api.value(script.leader(), "k")).isEqualTo("served");
     }
 
     @Test

@@ -14,6 +14,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.member.state.commands.SemVer;
+import io.binnacle.raft.core.Status;
+import io.binnacle.raft.tracker.ProgressState;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -21,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,6 +50,12 @@ class FaultsTest {
     private static long leaderSeenBy(EtcdMember member) {
         return Long.parseUnsignedLong(
                 ask(member, "maintenance/status", "{}").path("leader").asText("0"));
+    }
+
+    private static boolean sendsSnapshot(EtcdMember leader) {
+        CompletableFuture<Status> status = new CompletableFuture<>();
+        Api.local(leader).raft().status(status::complete);
+        return status.join().members().stream().anyMatch(member -> member.state() == ProgressState.SNAPSHOT);
     }
 
     @Test
@@ -123,6 +132,28 @@ class FaultsTest {
             assertThat(keys(leader)).containsExactly("from");
             alone.reconnect();
             Wait.until("the member to catch up", () -> localKeys(alone).contains("from"));
+        }
+    }
+
+    @Test
+    void aMemberThatStartsByASnapshotHasWhatWasWrittenMeanwhileForItsFirstClient() {
+        try (EtcdCluster etcd = calm(3, "--snapshot-count=10", "--snapshot-catchup-entries=1")) {
+            EtcdMember leader = etcd.members().getFirst();
+            EtcdMember away = etcd.members().getLast();
+            leader.makeLeader();
+            away.stop();
+            away.cutOff();
+            for (int at = 0; at < 200; at++) put(leader, "fill");
+            away.start();
+            away.slowDisk(Duration.ofHours(1));
+            away.reconnect();
+            Wait.until("a snapshot to be on its way", () -> sendsSnapshot(leader));
+            for (int at = 0; at < 2000; at++) put(leader, "fill");
+            put(leader, "last");
+
+            away.slowDisk(Duration.ZERO);
+
+            assertThat(localKeys(away)).contains("last");
         }
     }
 

@@ -47,6 +47,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -162,10 +163,21 @@ public final class Server implements AutoCloseable {
         // A standby must tell how to take over even if it has started after its cluster was lost.
         if (member.isStandby() || member.health().awaitReadyOrWaiting()) clients.serveProbes();
         member.health().awaitReady();
+        awaitBacklog();
         LOG.info("ready to serve client requests");
         clients.encrypt();
         LOG.atInfo().addKeyValue("service", "").addKeyValue("status", "SERVING").log("grpc service status changed");
         clients.serve();
+    }
+
+    /**
+     * A member that is ready by a snapshot still lacks what was written since, and might refuse writes as overloaded. A
+     * linearizable read waits for that. If it fails, the clients are let in to hear why.
+     */
+    private void awaitBacklog() throws InterruptedException {
+        CountDownLatch read = new CountDownLatch(1);
+        member.raft().readBarrier(read::countDown, why -> read.countDown());
+        read.await(); // the request timeout bounds it
     }
 
     /** The first client listener's address, with the OS-assigned port if port 0 was requested. */

@@ -130,12 +130,12 @@ final class Publication implements Agent {
     }
 
     /**
-     * Proposes again after a snapshot, which may include the proposal, so that no response will arrive. The snapshot
-     * itself does not make the member ready: any number of entries may have been committed during its install.
+     * Handles a snapshot from the leader. If it already includes the proposal, that entry is never applied locally and
+     * no response will arrive.
      */
     private void takenOver() {
         asked = null;
-        if (!member.health().isReady()) begin();
+        if (isListed()) succeeded();
     }
 
     private boolean isListed() {
