@@ -25,7 +25,6 @@ final class ResultsFile {
         process and directory, and the ratio is taken pair by pair. Client and server share the machine, so server CPU per
         request says more than the rate. "10 × 100" means 10 connections with 100 requests in flight on each. Latencies of
         paced loads count from the moment a request was due. Each section ends with its commit, machine and command.
-        A scenario first runs at a tenth of its size on etcd, so that the load generator is warm for both servers.
 
         """;
 

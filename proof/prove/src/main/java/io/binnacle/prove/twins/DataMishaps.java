@@ -27,8 +27,8 @@ final class DataMishaps {
     static void restore(TwinSite site, List<Node> order, SplittableRandom random) throws IOException, TwinSite.Failed {
         String oldToken = site.token;
         prepareRestore(site, order, random);
-        // Under the old token, etcd's last host panics for good unless it happens to lead. So two sites of etcd cannot
-        // be compared on that.
+        // Under the old token, etcd's last host panics for good unless it happens to lead. Two sites of etcd cannot
+        // be compared on that, so the one with a standby restores all at once.
         boolean inTurn = random.nextBoolean() && !(site.hasStandby() && site.token.equals(oldToken));
         if (!inTurn) order.forEach(Node::kill);
         for (Node host : order) {
