@@ -103,7 +103,8 @@ public final class Server implements AutoCloseable {
         this.config = config;
         Clock clock = machine.clock();
         this.unexpected = new UnexpectedErrors(clock);
-        this.threads = new MemberThreads(machine, fatal, reopen);
+        Consumer<String> closesAudit = why -> closeAudit(); // its last records may say why the member ends
+        this.threads = new MemberThreads(machine, closesAudit.andThen(fatal), reopen);
         DirectoryFlags directories = config.directories();
         Disk system = config.storage().unsafeNoFsync() ? SystemDisk.unsynced() : new SystemDisk();
         this.disk = new MeteredDisk(machine.disk(system), clock, directories.walDir());
@@ -327,6 +328,10 @@ public final class Server implements AutoCloseable {
         }
     }
 
+    private void closeAudit() {
+        if (audit != null) audit.close();
+    }
+
     private void release() {
         if (member != null) member.raft().leaveOthers(); // before peer connections close
         // before the threads, which maintain state the handlers need
@@ -335,7 +340,7 @@ public final class Server implements AutoCloseable {
         certificates.close();
         if (tracing != null) tracing.close();
         List<String> late = threads.stop(wired);
-        if (audit != null) audit.close();
+        closeAudit();
         loops.close(); // last: the components above may still respond to calls
         if (!late.isEmpty()) throw new IllegalStateException("agents did not finish their turns: " + late);
     }
