@@ -4,7 +4,7 @@
 
 import threading
 
-from harness import BIN, beside, cluster, end, real, stop
+from harness import BIN, beside, cluster, end, expect, real, stop
 
 PATIENT = "--command-timeout=20s", "--dial-timeout=20s"
 m1, m2, m3 = cluster(3, program=real(37))
@@ -13,7 +13,8 @@ m1.insist("kv/compaction", revision=m1.write(), physical=True)
 stop(m1)  # the others now answer for that revision from a cache, and m1 does not
 m1.program = BIN / "etcd"
 m1.start(env={"BINNACLE_AUTOPILOT": "off"}).up()
-m1.binnacle("check", "takeover", *PATIENT).expect(0, "already Binnacle: m1\n", ": m2, m3\n", "have the same keys")
+said = m1.binnacle("check", "takeover", *PATIENT).expect(0, "already Binnacle: m1\n", "have the same keys")
+expect(": m2, m3\n" in said or ": m3, m2\n" in said, said)  # in the order of their ids, which follow from the ports
 
 done = threading.Event()
 

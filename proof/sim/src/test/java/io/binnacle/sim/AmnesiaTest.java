@@ -85,7 +85,9 @@ class AmnesiaTest {
         startAlone(a);
         var member = script.member(a);
 
-        assertThat(script.end(a)).contains("calls it as a peer");
+        assertThat(script.end(a))
+                .as("whichever evidence arrives first")
+                .containsAnyOf("calls it as a peer", "knows that it has already been bootstrapped");
         assertThat(member.raft().leaderChanges()).isZero();
     }
 
