@@ -4,7 +4,7 @@
 
 import threading
 
-from harness import BIN, beside, cluster, end, expect, real, stop
+from harness import BIN, beside, cluster, end, real, stop
 
 PATIENT = "--command-timeout=20s", "--dial-timeout=20s"
 m1, m2, m3 = cluster(3, program=real(37))
@@ -13,8 +13,9 @@ m1.insist("kv/compaction", revision=m1.write(), physical=True)
 stop(m1)  # the others now answer for that revision from a cache, and m1 does not
 m1.program = BIN / "etcd"
 m1.start(env={"BINNACLE_AUTOPILOT": "off"}).up()
-said = m1.binnacle("check", "takeover", *PATIENT).expect(0, "already Binnacle: m1\n", "have the same keys")
-expect(": m2, m3\n" in said or ": m3, m2\n" in said, said)  # in the order of their ids, which follow from the ports
+listed = [each["name"] for each in m1.members()]  # by ids, which follow from the ports
+others = ", ".join(name for name in listed if name != "m1")
+m1.binnacle("check", "takeover", *PATIENT).expect(0, "already Binnacle: m1\n", f": {others}\n", "have the same keys")
 
 done = threading.Event()
 
