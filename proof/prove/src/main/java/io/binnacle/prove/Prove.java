@@ -34,9 +34,8 @@ import java.util.function.Consumer;
 
 /**
  * The command behind {@code bin/prove}. Runs a proof at its full count, resuming where an earlier run of the same
- * commit stopped, and records its seeds and verdict in the table in {@code docs/proof.md}. Progress within a proof
- * is saved in a file under {@code proof/prove/target}, so many short runs can add up to a full count. A failure goes
- * into the page at once, and so outlives that folder.
+ * commit stopped. Progress is saved under {@code proof/prove/target}, so many short runs can add up to a full count. A
+ * failure goes into {@code docs/proof.md} at once, and so outlives that folder.
  */
 public final class Prove {
     private static final String USAGE = """
@@ -44,7 +43,7 @@ public final class Prove {
                          [--part N] [--parallel N] [--keep-going] [--resume COMMIT] [--no-record] [--rows ROW,…]
                          [--processors N] [--minutes N]
           NAME is one of the proofs below; docs/proof.md says what each claims and counts. Without it, all run that
-            have no verdict for this commit in docs/proof.md
+            have not yet held on this commit
           "node SCENARIO…" and "mutations NAME…" play only those, and record nothing
           --minutes N begins no further part after N minutes; the next run on the same commit continues from there
           --ordinary-network runs in a separate network namespace, with 1,500-byte packets and small buffers
@@ -56,9 +55,9 @@ public final class Prove {
           --rows CLONE,ROLLBACK makes twins play one script of these mishaps, and record nothing
           --part N runs about N of the count and exits; the next run on the same commit continues from there
           --parallel N runs N parts at a time; most of a swap is waiting
-          --no-record leaves docs/proof.md alone. Without --part, --minutes or --resume, it also starts anew
+          --no-record adds no failure to docs/proof.md. Without --part, --minutes or --resume, it also starts anew
           --keep-going runs the remaining parts after a failure
-          --resume COMMIT skips the parts that held in the run begun on that commit; the record names all commits
+          --resume COMMIT skips the parts that held in the run begun on that commit; the verdict names all commits
         The proofs, with their full counts:
         """;
 
@@ -95,8 +94,8 @@ public final class Prove {
             return count == 0 ? proof.fullCount() : count;
         }
 
-        /** The first cell of the proof's row in the table. */
-        String rowOf(Proof proof) {
+        /** The name under which the proof's progress and failures are kept. */
+        String nameOf(Proof proof) {
             return proof.word() + toRepeat();
         }
 
@@ -206,21 +205,7 @@ public final class Prove {
         }
         if (options.record && !options.proofs.stream().allMatch(options::playsSomeOf)) requireBuildOf(options.commit);
         boolean proved = true;
-        boolean fillsTable = options.record && options.proofs.size() > 1;
-        if (fillsTable) {
-            RunTable table = readTable(options);
-            table.moveTo(options.begunOn());
-            write(table);
-        }
         for (Proof proof : options.proofs) {
-            Optional<String> recorded = fillsTable
-                    ? readTable(options).verdict(options.rowOf(proof), options.seed, options.countOf(proof))
-                    : Optional.empty();
-            if (recorded.isPresent()) {
-                System.out.println(proof.word() + ", as recorded: " + recorded.orElseThrow());
-                proved &= recorded.orElseThrow().startsWith(RunTable.HOLDS);
-                continue;
-            }
             if (options.isTimeUp()) {
                 System.out.println(proof.word() + ": left to the next run");
                 continue;
@@ -237,7 +222,7 @@ public final class Prove {
         System.exit(proved ? 0 : 1);
     }
 
-    /** A verdict is recorded under the checkout's commit, so the programs must have been built from that. */
+    /** A run is recorded under the checkout's commit, so the programs must have been built from that. */
     private static void requireBuildOf(String commit) {
         String built = Release.running().commit();
         String changed = ToolRun.of("git", "status", "--porcelain", "-uno", "--", ":!" + PAGE)
@@ -268,7 +253,7 @@ public final class Prove {
     private static boolean run(Proof proof, ServerCommand server, Options options) throws IOException {
         int count = options.countOf(proof);
         String name =
-                "%s-%s-%d-%d".formatted(options.rowOf(proof).replace(" ", ""), options.begunOn(), options.seed, count);
+                "%s-%s-%d-%d".formatted(options.nameOf(proof).replace(" ", ""), options.begunOn(), options.seed, count);
         Path folder = Files.createDirectories(Repository.root().resolve("proof/prove/target/progress"));
         // A run that keeps no failures must not count towards a row.
         if (!options.record)
@@ -276,32 +261,30 @@ public final class Prove {
                     ? "-unrecorded"
                     : "-" + ProcessHandle.current().pid();
         Path file = folder.resolve(name);
+        // A proof that is asked for by name, and has held, is repeated.
+        if (options.proofs.size() == 1 && new ProofProgress(file).done() == count) Files.delete(file);
         ProofProgress progress = new ProofProgress(file);
         long started = System.nanoTime();
         boolean held = runParts(proof, server, options, progress, count);
-        int done = progress.done();
-        String commits = held ? progress.commits() : options.commit;
-        String verdict = held
-                ? RunTable.HOLDS + (done < count ? " so far, " + done + " of " + count : "")
-                : "REFUTED after " + done;
-        if (options.record && (!held || done == count)) {
-            RunTable table = readTable(options);
-            verdict = table.put(options.rowOf(proof), options.seed, count, done, commits);
-            write(table);
-        }
-        // Once a proof holds, running it again must repeat it.
-        if (!options.resumes() || (done == count && verdict.startsWith(RunTable.HOLDS))) Files.deleteIfExists(file);
-        System.out.println(proof.word() + " on " + server.name() + ", " + commits + ", seeds from " + options.seed
-                + ": " + verdict + " (" + (System.nanoTime() - started) / 1_000_000_000 + " s)");
-        return verdict.startsWith(RunTable.HOLDS);
+        if (!options.resumes()) Files.deleteIfExists(file);
+        Optional<String> open = options.record ? readFailures().against(options.nameOf(proof)) : Optional.empty();
+        boolean holds = held && open.isEmpty();
+        System.out.printf(
+                "%s on %s, %s, seeds from %d: %s, %d of %d have held%s (%d s)%n",
+                proof.word(),
+                server.name(),
+                held ? progress.commits() : options.commit,
+                options.seed,
+                !holds ? "REFUTED" : progress.done() < count ? "holds so far" : "holds",
+                progress.done(),
+                count,
+                open.map(failure -> "; unexplained: " + failure).orElse(""),
+                (System.nanoTime() - started) / 1_000_000_000);
+        return holds;
     }
 
-    private static RunTable readTable(Options options) throws IOException {
-        return new RunTable(Files.readString(Repository.root().resolve(PAGE)), options.begunOn());
-    }
-
-    private static void write(RunTable table) throws IOException {
-        Files.writeString(Repository.root().resolve(PAGE), table.page());
+    private static OpenFailures readFailures() throws IOException {
+        return new OpenFailures(Files.readString(Repository.root().resolve(PAGE)));
     }
 
     /** Prints a part's failure, and keeps it in the page. */
@@ -312,9 +295,9 @@ public final class Prove {
                 .formatted(proof.word(), seed, part.count(), options.toRepeat()));
         if (!options.record) return;
         try {
-            RunTable table = readTable(options);
-            table.addFailure(options.rowOf(proof), seed, options.commit, wrong);
-            write(table);
+            OpenFailures failures = readFailures();
+            failures.add(options.nameOf(proof), seed, options.commit, wrong);
+            Files.writeString(Repository.root().resolve(PAGE), failures.page());
         } catch (IOException unwritten) {
             throw new UncheckedIOException(unwritten);
         }
@@ -361,7 +344,7 @@ public final class Prove {
         }
     }
 
-    /** The newest commit up to this one that changes more than the page, so that results can be committed midway. */
+    /** The newest commit up to this one that changes more than the page, so that failures can be committed midway. */
     private static String lastChange(String name) {
         ToolRun git = ToolRun.of("git", "rev-list", "-1", "--abbrev-commit", "--abbrev=12", name, "--", ":!" + PAGE);
         if (git.exit() != 0) throw new IllegalArgumentException("git finds no commit " + name + ": " + git.output());
