@@ -81,13 +81,13 @@ class AmnesiaTest {
         script.run(SECOND / 50);
         a.kill(false);
         script.isolate(a, false);
+        script.net.overrides.response = // so that only listening can warn it
+                (_, path) -> path.endsWith("/progress") ? new PeerAnswer.Failed("connection refused") : null;
 
         startAlone(a);
         var member = script.member(a);
 
-        assertThat(script.end(a))
-                .as("whichever evidence arrives first")
-                .containsAnyOf("calls it as a peer", "knows that it has already been bootstrapped");
+        assertThat(script.end(a)).contains("calls it as a peer");
         assertThat(member.raft().leaderChanges()).isZero();
     }
 
