@@ -19,8 +19,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
-/** A member is closed and opened again inside its process. Mutations run these tests, so they have no fixtures. */
+/** A member fails or is opened again inside its process. Mutations run these tests, so they have no fixtures. */
 @Timeout(120)
 @Tag("slow")
 class SupervisorTest {
@@ -71,6 +72,39 @@ class SupervisorTest {
             for (int round = 0; round < COLLECTIONS_MAX && !old.refersTo(null); round++) System.gc();
             assertThat(old.refersTo(null)).as("the old index is garbage").isTrue();
         }
+    }
+
+    @Test
+    void theAuditLogIsWrittenOutBeforeAFailedMemberIsEnded(@TempDir Path temp) throws Exception {
+        Path audit = temp.resolve("audit.log");
+        int client = Ports.reserve();
+        int peer = Ports.reserve();
+        List<String> flags = MemberUnderTest.flags(
+                temp.resolve("data"),
+                peer,
+                client,
+                "--audit-log=" + audit,
+                "--initial-cluster=default=http://127.0.0.1:" + peer);
+        CompletableFuture<List<Thread>> writersAtEnd = new CompletableFuture<>();
+        try (InProcessMember process = InProcessMember.start(
+                InProcessMember.configure(flags), flags, Machine.REAL, why -> writersAtEnd.complete(auditWriters()))) {
+            process.ready().get();
+            assertThat(auditWriters()).hasSize(1);
+            MemberUnderTest.ask(client, "kv/put", "{\"key\":\"bGFzdC1rZXk=\"}");
+
+            process.member().orElseThrow().applying().onApply(() -> {
+                throw new IllegalStateException("the test asks for it");
+            });
+
+            assertThat(writersAtEnd.get()).isEmpty();
+            assertThat(audit).content().contains("last-key");
+        }
+    }
+
+    private static List<Thread> auditWriters() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().endsWith("audit"))
+                .toList();
     }
 
     /** A lone member with {@code --force-new-cluster}, whose reopening waits for the test. */
