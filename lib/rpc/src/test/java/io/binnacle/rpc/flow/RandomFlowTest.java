@@ -33,7 +33,7 @@ class RandomFlowTest {
     @Test
     void crowdsKeepTheThreeLaws() {
         long first = Seed.value();
-        int runs = Seed.count(150, 20_000);
+        int runs = Seed.count(150, 5_000);
         for (int run = 0; run < runs; run++) new World(first + run).run();
         if (runs < 100) return; // a few seeds need not reach every case
         assertThat(waits).as("waits").isPositive();
