@@ -86,6 +86,33 @@ final class SeekTest {
     }
 
     @Test
+    void aMappedPageThatACursorHoldsIsNotTakenToBeCachedInALaterPeriod() {
+        BoltCursor cursor = cursorOnMappedPages();
+
+        disk.evict(0, file.sizeInUseBytes());
+        disk.beginPeriod(2);
+
+        assertThat(cursor.isCached(key(NUMBERS / 2))).isFalse();
+    }
+
+    @Test
+    void aMappedPageThatACursorHoldsIsNotTakenToBeCachedOnceAPassHasEvictedIt() {
+        BoltCursor cursor = cursorOnMappedPages();
+
+        state.pages().evict(0, file.sizeInUseBytes() / file.pageSize());
+
+        assertThat(cursor.isCached(key(NUMBERS / 2))).isFalse();
+    }
+
+    private BoltCursor cursorOnMappedPages() {
+        disk.beginPeriod(1);
+        BoltCursor cursor = Check.present(state.bucket(BUCKET)).cursor();
+        assertThat(cursor.seek(key(NUMBERS / 2))).isTrue();
+        assertThat(cursor.isCached(key(NUMBERS / 2))).isTrue();
+        return cursor;
+    }
+
+    @Test
     void keysInTheirOrderReadLittleMoreThanAScan() {
         BoltCursor cursor = bucket.cursor();
         long before = disk.reads();

@@ -18,6 +18,7 @@ public final class PageCacheDisk extends ForwardingDisk {
     private final BitSet cached = new BitSet();
     private long fetchedPages;
     private long reads;
+    private volatile int period = PageSource.COPIES;
 
     /** Runs {@code miss} on the thread of every read that has to wait for the disk. It may block. */
     public PageCacheDisk(Disk disk, Runnable miss) {
@@ -41,6 +42,11 @@ public final class PageCacheDisk extends ForwardingDisk {
 
     public synchronized void evict(long offset, long length) {
         cached.clear(pageOf(offset), pageOf(offset + length + PAGE_BYTES - 1));
+    }
+
+    /** Begins this {@linkplain PageSource#period period} of a mapping. Until the first, pages are copies. */
+    public void beginPeriod(int number) {
+        period = number;
     }
 
     /** Brings a range into the cache, without waiting. */
@@ -84,6 +90,11 @@ public final class PageCacheDisk extends ForwardingDisk {
                 fetch(offset, length);
             }
             return real.read(offset, length);
+        }
+
+        @Override
+        public int period() {
+            return period;
         }
 
         @Override
