@@ -154,6 +154,9 @@ class FaultsTest {
             away.slowDisk(Duration.ZERO);
 
             assertThat(localKeys(away)).contains("last");
+            assertThat(Api.local(leader).isReadyBySnapshot())
+                    .as("whether an ordinary start waits for a quorum again")
+                    .isFalse();
         }
     }
 

@@ -164,7 +164,7 @@ public final class Server implements AutoCloseable {
         // A standby must tell how to take over even if it has started after its cluster was lost.
         if (member.isStandby() || member.health().awaitReadyOrWaiting()) clients.serveProbes();
         member.health().awaitReady();
-        awaitBacklog();
+        if (member.isReadyBySnapshot()) awaitBacklog();
         LOG.info("ready to serve client requests");
         clients.encrypt();
         LOG.atInfo().addKeyValue("service", "").addKeyValue("status", "SERVING").log("grpc service status changed");
@@ -172,8 +172,8 @@ public final class Server implements AutoCloseable {
     }
 
     /**
-     * A member that is ready by a snapshot still lacks what was written since, and might refuse writes as overloaded. A
-     * linearizable read waits for that. If it fails, the clients are let in to hear why.
+     * A member that is far behind might refuse writes as overloaded. A linearizable read waits until it has caught up.
+     * If that fails, the clients are let in to hear why.
      */
     private void awaitBacklog() throws InterruptedException {
         CountDownLatch read = new CountDownLatch(1);

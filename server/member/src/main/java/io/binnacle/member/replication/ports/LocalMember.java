@@ -124,6 +124,11 @@ public final class LocalMember {
         return published().membership();
     }
 
+    /** Whether a snapshot has made it ready. It may then lack any number of entries that were committed since. */
+    public boolean isReadyBySnapshot() {
+        return publication.isBySnapshot();
+    }
+
     /** Whether it has that role, and has not become a voter by a promotion or a recovery. */
     public boolean isStandby() {
         if (!setup.attributes().standby()) return false;

@@ -45,6 +45,7 @@ final class Publication implements Agent {
     private volatile boolean due;
 
     private volatile long notBeforeNanos;
+    private volatile boolean bySnapshot;
 
     Publication(LocalMember member) {
         this.member = member;
@@ -135,7 +136,13 @@ final class Publication implements Agent {
      */
     private void takenOver() {
         asked = null;
-        if (isListed()) succeeded();
+        if (!isListed()) return;
+        bySnapshot = !member.health().isReady();
+        succeeded();
+    }
+
+    boolean isBySnapshot() {
+        return bySnapshot;
     }
 
     private boolean isListed() {
