@@ -39,13 +39,16 @@ public final class InProcessMember implements AutoCloseable {
     }
 
     /**
-     * Starts a member, which serves clients once {@link #ready} completes.
+     * Starts a member, which serves clients once {@link #ready} completes. It closes if it fails or is removed.
      *
      * @throws IOException if the flags, the directory or a port are unusable, or on a disk error
      */
     public static InProcessMember start(List<String> flags) throws IOException, InterruptedException {
         try {
-            InProcessMember member = start(configure(flags), flags, Machine.REAL, unused -> {});
+            CompletableFuture<String> ended = new CompletableFuture<>();
+            InProcessMember member = start(configure(flags), flags, Machine.REAL, ended::complete);
+            Thread closer = Threads.platform("exit", member::failed).unstarted(member::close);
+            var unusedEnd = ended.thenRun(closer::start); // an agent cannot wait for itself to stop
             var unused = member.ready.thenRun(() -> InitDaemon.ready(System.getenv("NOTIFY_SOCKET")));
             return member;
         } catch (FlagError | ConfigError refused) {

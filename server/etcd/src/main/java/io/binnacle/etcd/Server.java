@@ -103,8 +103,8 @@ public final class Server implements AutoCloseable {
         this.config = config;
         Clock clock = machine.clock();
         this.unexpected = new UnexpectedErrors(clock);
-        Consumer<String> closesAudit = why -> closeAudit(); // its last records may say why the member ends
-        this.threads = new MemberThreads(machine, closesAudit.andThen(fatal), reopen);
+        Consumer<String> flushesAudit = why -> flushAudit(); // its last records may say why the member ends
+        this.threads = new MemberThreads(machine, flushesAudit.andThen(fatal), reopen);
         DirectoryFlags directories = config.directories();
         Disk system = config.storage().unsafeNoFsync() ? SystemDisk.unsynced() : new SystemDisk();
         this.disk = new MeteredDisk(machine.disk(system), clock, directories.walDir());
@@ -328,8 +328,8 @@ public final class Server implements AutoCloseable {
         }
     }
 
-    private void closeAudit() {
-        if (audit != null) audit.close();
+    private void flushAudit() {
+        if (audit != null) audit.flush();
     }
 
     private void release() {
@@ -340,7 +340,7 @@ public final class Server implements AutoCloseable {
         certificates.close();
         if (tracing != null) tracing.close();
         List<String> late = threads.stop(wired);
-        closeAudit();
+        if (audit != null) audit.close();
         loops.close(); // last: the components above may still respond to calls
         if (!late.isEmpty()) throw new IllegalStateException("agents did not finish their turns: " + late);
     }

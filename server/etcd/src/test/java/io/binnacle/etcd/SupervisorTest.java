@@ -9,6 +9,9 @@ import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.health.Reopening;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -74,37 +78,62 @@ class SupervisorTest {
         }
     }
 
-    @Test
-    void theAuditLogIsWrittenOutBeforeAFailedMemberIsEnded(@TempDir Path temp) throws Exception {
+    /** Repeated, since the writer's own poll may come between the put and the failure. */
+    @RepeatedTest(5)
+    void theAuditLogIsWrittenBeforeAFailureIsReportedAndStaysOpen(@TempDir Path temp) throws Exception {
         Path audit = temp.resolve("audit.log");
         int client = Ports.reserve();
-        int peer = Ports.reserve();
-        List<String> flags = MemberUnderTest.flags(
-                temp.resolve("data"),
-                peer,
-                client,
-                "--audit-log=" + audit,
-                "--initial-cluster=default=http://127.0.0.1:" + peer);
-        CompletableFuture<List<Thread>> writersAtEnd = new CompletableFuture<>();
+        List<String> flags = lone(temp.resolve("data"), client, "--audit-log=" + audit);
+        CompletableFuture<Long> bytesAtFailure = new CompletableFuture<>();
         try (InProcessMember process = InProcessMember.start(
-                InProcessMember.configure(flags), flags, Machine.REAL, why -> writersAtEnd.complete(auditWriters()))) {
+                InProcessMember.configure(flags),
+                flags,
+                Machine.REAL,
+                why -> bytesAtFailure.complete(audit.toFile().length()))) {
             process.ready().get();
-            assertThat(auditWriters()).hasSize(1);
-            MemberUnderTest.ask(client, "kv/put", "{\"key\":\"bGFzdC1rZXk=\"}");
+            MemberUnderTest.ask(client, "kv/put", "{\"key\":\"YmVmb3Jl\"}");
 
-            process.member().orElseThrow().applying().onApply(() -> {
-                throw new IllegalStateException("the test asks for it");
-            });
+            fail(process);
 
-            assertThat(writersAtEnd.get()).isEmpty();
-            assertThat(audit).content().contains("last-key");
+            int bytes = Math.toIntExact(bytesAtFailure.get());
+            assertThat(Files.readString(audit).substring(0, bytes)).contains("before");
+            assertThat(Thread.getAllStackTraces().keySet())
+                    .as("the writer, for calls that are still under way")
+                    .anyMatch(thread -> thread.getName().equals("audit"));
         }
     }
 
-    private static List<Thread> auditWriters() {
-        return Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().endsWith("audit"))
-                .toList();
+    @Test
+    void aMemberWithNobodyToEndItClosesWhenItFails(@TempDir Path temp) throws Exception {
+        int client = Ports.reserve();
+        try (InProcessMember process = InProcessMember.start(lone(temp, client, "--name=default"))) {
+            process.ready().get();
+
+            fail(process);
+
+            while (accepts(client)) LockSupport.parkNanos(POLL_NANOS);
+        }
+    }
+
+    private static boolean accepts(int port) throws IOException, InterruptedException {
+        if (Thread.interrupted()) throw new InterruptedException();
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            return socket.isConnected();
+        } catch (ConnectException closed) {
+            return false;
+        }
+    }
+
+    private static void fail(InProcessMember process) {
+        process.member().orElseThrow().applying().onApply(() -> {
+            throw new IllegalStateException("the test asks for it");
+        });
+    }
+
+    private static List<String> lone(Path directory, int client, String flag) {
+        int peer = Ports.reserve();
+        return MemberUnderTest.flags(
+                directory, peer, client, flag, "--initial-cluster=default=http://127.0.0.1:" + peer);
     }
 
     /** A lone member with {@code --force-new-cluster}, whose reopening waits for the test. */
@@ -117,13 +146,7 @@ class SupervisorTest {
         private final Semaphore allowed = new Semaphore(1);
 
         Forced() throws Exception {
-            int peer = Ports.reserve();
-            List<String> flags = MemberUnderTest.flags(
-                    directory,
-                    peer,
-                    client,
-                    "--force-new-cluster",
-                    "--initial-cluster=default=http://127.0.0.1:" + peer);
+            List<String> flags = lone(directory, client, "--force-new-cluster");
             Machine gated = new Machine() {
                 @Override
                 public Disk disk(Disk real) {

@@ -6,6 +6,7 @@ import io.binnacle.member.serving.audit.AuditLog;
 import java.io.FileDescriptor;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,7 @@ public final class AuditWriter implements AutoCloseable {
     /** The thread polls, so that no change pays for waking it. */
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    private static final long CLOSE_MILLIS_MAX = 1_000;
+    private static final long WAIT_MILLIS_MAX = 1_000;
     private static final int FILE_BATCH_BYTES = 64 << 10;
 
     /** A pipe keeps up to 4 KiB together, and the member's own log may share it. */
@@ -30,6 +31,9 @@ public final class AuditWriter implements AutoCloseable {
     private final LogRotation rotation;
     private final boolean toStdout;
     private final Thread thread = Threads.platform("audit", LOG::error).daemon().unstarted(this::run);
+    /** Completes when the next drain to begin has ended. */
+    private volatile CompletableFuture<Void> nextDrain = new CompletableFuture<>();
+
     private volatile boolean closed;
     private @Nullable LineOutput output;
     private boolean failing;
@@ -64,12 +68,15 @@ public final class AuditWriter implements AutoCloseable {
     }
 
     private void drain() {
+        CompletableFuture<Void> drained = nextDrain;
+        nextDrain = new CompletableFuture<>();
         try {
             while (log.drain(this::write, toStdout ? STREAM_BATCH_BYTES : FILE_BATCH_BYTES)) failing = false;
         } catch (IOException failed) {
             if (!failing) warn(failed);
             failing = true;
         }
+        drained.complete(null);
     }
 
     private void write(byte[] lines) throws IOException {
@@ -88,13 +95,21 @@ public final class AuditWriter implements AutoCloseable {
                 .log("failed to write the audit log; records are dropped until that works again");
     }
 
+    /** Waits until the records so far are written, but gives up on an output that is stuck. */
+    public void flush() {
+        nextDrain
+                .copy()
+                .completeOnTimeout(null, WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                .join();
+    }
+
     /** Writes what is left, but gives up on an output that is stuck. */
     @Override
     public void close() {
         closed = true;
         LockSupport.unpark(thread);
         try {
-            thread.join(CLOSE_MILLIS_MAX);
+            thread.join(WAIT_MILLIS_MAX);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

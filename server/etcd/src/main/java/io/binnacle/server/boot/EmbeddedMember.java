@@ -37,7 +37,7 @@ public final class EmbeddedMember implements AutoCloseable {
     }
 
     /**
-     * Starts a member. It serves clients once {@link #ready} completes.
+     * Starts a member. It serves clients once {@link #ready} completes, and closes if it fails or is removed.
      *
      * @throws IOException if a flag is invalid, the directory or a port is unusable, or the disk fails
      */
