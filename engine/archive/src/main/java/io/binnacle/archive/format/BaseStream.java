@@ -54,15 +54,15 @@ public final class BaseStream {
     /** Writes the database without its trailer, which may be absent or wrong only if the check is skipped. */
     public static void unpack(Unpacker in, boolean skipHashCheck, Sink out) throws IOException {
         MessageDigest digest = Digests.sha256();
-        Stage.Source hashing = block -> {
+        ReadAheadStream.Source hashing = block -> {
             int read = in.read(block, 0, block.length);
             if (!skipHashCheck) digest.update(block, 0, read - read % SECTOR_BYTES);
             return read;
         };
-        byte[] block = new byte[Stage.BLOCK_BYTES];
+        byte[] block = new byte[ReadAheadStream.BLOCK_BYTES];
         long bytes = 0;
         int read;
-        try (Stage hashed = new Stage("hash", hashing, () -> {})) {
+        try (ReadAheadStream hashed = new ReadAheadStream("hash", hashing, () -> {})) {
             do {
                 read = hashed.readNBytes(block, 0, block.length);
                 out.write(block, read - read % SECTOR_BYTES);

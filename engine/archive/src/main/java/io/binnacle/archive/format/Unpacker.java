@@ -85,7 +85,8 @@ public final class Unpacker implements Closeable {
      * place of this.
      */
     public Unpacker ahead(String thread) {
-        return new Unpacker(name, null, new Stage(thread, block -> read(block, 0, block.length), this), unused -> {});
+        return new Unpacker(
+                name, null, new ReadAheadStream(thread, block -> read(block, 0, block.length), this), unused -> {});
     }
 
     /** Fills the range unless the object ends first, in which case the stored bytes have been checked. */

@@ -50,7 +50,7 @@ final class DiskTrouble implements DiskFault.Plan {
     /** The operations that count, and that may fail. */
     private Predicate<DiskOperation> counted = _ -> true;
     /** Only the operations after one that matches are counted; null once there was one. */
-    private @Nullable Predicate<DiskOperation> cue;
+    private @Nullable Predicate<DiskOperation> trigger;
     /** The fault triggered since the last heal, or null. */
     private @Nullable DiskFault struck;
 
@@ -107,12 +107,12 @@ final class DiskTrouble implements DiskFault.Plan {
      * Kills the process where the order of disk operations matters most and a blind count rarely lands: soon after a
      * file is renamed, or between the write of a meta page and its sync.
      */
-    void killProcessOnCue() {
+    void killProcessOnTrigger() {
         if (random.nextInt(3) == 0) {
-            cue = DiskTrouble::writesMetaPage;
+            trigger = DiskTrouble::writesMetaPage;
             arm(Failure.PROCESS, 0);
         } else {
-            cue = operation -> operation.kind() == Kind.RENAME;
+            trigger = operation -> operation.kind() == Kind.RENAME;
             arm(Failure.PROCESS, random.nextBoolean() ? 0 : random.nextInt(AFTER_RENAME_MAX));
         }
     }
@@ -125,7 +125,7 @@ final class DiskTrouble implements DiskFault.Plan {
     void failPowerOnCache() {
         Path unsynced = first != null && first.kind() == Kind.SYNC ? first.path() : null;
         if (unsynced != null && unsynced.endsWith("db")) {
-            cue = operation -> writesDatabase(operation) && !writesMetaPage(operation);
+            trigger = operation -> writesDatabase(operation) && !writesMetaPage(operation);
             arm(Failure.POWER, random.nextInt(3));
         } else if (unsynced != null && random.nextBoolean()) {
             arm(Failure.POWER, 0);
@@ -147,7 +147,7 @@ final class DiskTrouble implements DiskFault.Plan {
     /** Kills the process while it stores or installs the next snapshot that it receives. */
     void killProcessAtSnapshot() {
         Kind start = random.nextInt(4) == 0 ? Kind.CREATE : Kind.RENAME;
-        cue = operation -> operation.kind() == start && receives(operation);
+        trigger = operation -> operation.kind() == start && receives(operation);
         boolean atSync = random.nextBoolean(); // which leaves a write in the cache alone
         arm(Failure.PROCESS, random.nextInt(atSync ? 4 : 2 * AFTER_RENAME_MAX));
         if (atSync) counted = operation -> operation.kind() == Kind.SYNC;
@@ -170,7 +170,7 @@ final class DiskTrouble implements DiskFault.Plan {
 
     /** Like {@link #heal}, but a fault that has struck may still end the process. */
     void disarm() {
-        cue = null;
+        trigger = null;
         armed = Failure.NONE;
         syncHangs = false;
     }
@@ -208,8 +208,8 @@ final class DiskTrouble implements DiskFault.Plan {
 
     @Override
     public @Nullable DiskFault of(DiskOperation operation) {
-        DiskFault failure = cue == null && counted.test(operation) ? failure(operation.kind()) : null;
-        if (cue != null && cue.test(operation)) cue = null;
+        DiskFault failure = trigger == null && counted.test(operation) ? failure(operation.kind()) : null;
+        if (trigger != null && trigger.test(operation)) trigger = null;
         if (failure != null) {
             if (struck == null) first = operation;
             struck = failure;

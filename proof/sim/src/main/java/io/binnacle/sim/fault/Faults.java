@@ -20,7 +20,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Injects faults by the clock, often on the leader, and on a {@link Cue}. Heals each after a while. */
+/** Injects faults by the clock, often on the leader, and on a {@link Trigger}. Heals each after a while. */
 public final class Faults {
 
     private static final long SECOND = 1_000_000_000L;
@@ -50,8 +50,8 @@ public final class Faults {
 
     private boolean over = true;
     private long calmNanos;
-    /** No cue is taken before this time, so the founders start undisturbed and one burst of messages is one cue. */
-    private long cueNanos = 3 * SECOND;
+    /** No trigger is taken before this time, so the founders start undisturbed and a burst of messages counts once. */
+    private long triggerNanos = 3 * SECOND;
 
     /**
      * Creates a cluster's fault injector. Nothing is injected before {@link #start}.
@@ -110,25 +110,25 @@ public final class Faults {
         world.after(SECOND / 5 + random.nextLong(weather.gapNanosMax()), () -> next(untilNanos));
     }
 
-    /** Sees a message leave. If it is a cue, clients call both ends at once, and a fault may strike one. */
+    /** Sees a message leave. If it is a trigger, clients call both ends at once, and a fault may strike one. */
     public void sent(Life sender, Message message) {
         if (over) return;
-        Cue cue = Cue.of(message);
-        if (cue == null) return;
+        Trigger trigger = Trigger.of(message);
+        if (trigger == null) return;
         for (Host host : cluster.hosts()) {
             if (host == sender.host() || (host.life() != null && host.member().id() == message.to()))
                 cluster.workload().visit(host);
         }
-        if (world.now() < cueNanos || !weather.cues().contains(cue) || random.nextInt(3) == 0) return;
-        cueNanos = world.now() + SECOND;
+        if (world.now() < triggerNanos || !weather.triggers().contains(trigger) || random.nextInt(3) == 0) return;
+        triggerNanos = world.now() + SECOND;
         long member = random.nextInt(3) == 0 ? sender.member().id() : message.to();
         for (Host host : cluster.hosts()) {
-            if (host.life() != null && host.member().id() == member) strikeOnCue(host);
+            if (host.life() != null && host.member().id() == member) strikeOnTrigger(host);
         }
     }
 
     /** A member whose agent was stalled often falls behind the others as well, or loses its leader. */
-    private void strikeOnCue(Host host) {
+    private void strikeOnTrigger(Host host) {
         String lagging = weather.lagging();
         boolean stalls = lagging != null && hold(host, lagging, random.nextLong(2 * SECOND, 14 * SECOND));
         if (stalls) count(FaultKind.STANDSTILL, host);
@@ -312,7 +312,7 @@ public final class Faults {
     private boolean killAtWrite(Host host) {
         return switch (random.nextInt(4)) {
             case 0 -> arm(host, DiskTrouble::killProcessAtSnapshot) && network.isolate(host); // so that it needs one
-            case 1, 2 -> arm(host, DiskTrouble::killProcessOnCue);
+            case 1, 2 -> arm(host, DiskTrouble::killProcessOnTrigger);
             default -> arm(host, trouble -> trouble.arm(Failure.PROCESS, random.nextInt(60)));
         };
     }

@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
  * @param ofOne the other kinds
  * @param gapNanosMax the maximum time between two faults
  * @param lastsNanosMax the maximum duration of most network cuts
- * @param cues the messages that call for a fault
- * @param lagging the name of the agent that a cue first stalls, which keeps its window open for the fault; or null
+ * @param triggers the messages that call for a fault
+ * @param lagging the name of the agent that a trigger first stalls, which keeps its window open for the fault; or null
  */
 record Weather(
         List<FaultKind> ofMany,
         List<FaultKind> ofOne,
         long gapNanosMax,
         long lastsNanosMax,
-        Set<Cue> cues,
+        Set<Trigger> triggers,
         @Nullable String lagging) {
 
     private static final long SECOND = 1_000_000_000L;
@@ -79,8 +79,9 @@ record Weather(
             FaultKind.RESHAPING);
     /** The agents that lag most in practice. */
     private static final List<String> LAGGARDS = List.of("apply", "apply", "log-writer");
-    /** Stalls on several cues would stop the cluster, so a seed has one of these. */
-    private static final List<Cue> STALLING = List.of(Cue.CHANGE, Cue.CHANGE, Cue.SNAPSHOT, Cue.VOTE);
+    /** Stalls on several triggers would stop the cluster, so a seed has one of these. */
+    private static final List<Trigger> STALLING =
+            List.of(Trigger.CHANGE, Trigger.CHANGE, Trigger.SNAPSHOT, Trigger.VOTE);
     /** Most lean seeds have one of these. */
     private static final List<FaultKind> THEMES = List.of(
             FaultKind.OVERLAP,
@@ -118,24 +119,24 @@ record Weather(
     private static Weather ofPods(SplittableRandom random) {
         List<FaultKind> one = draw(OF_ONE_HOST, 3, random);
         one.addAll(OF_PODS);
-        return new Weather(draw(OF_MANY_HOSTS, 2, random), one, 6 * SECOND, 8 * SECOND, Set.of(Cue.CHANGE), null);
+        return new Weather(draw(OF_MANY_HOSTS, 2, random), one, 6 * SECOND, 8 * SECOND, Set.of(Trigger.CHANGE), null);
     }
 
     /** Draws a lean seed's weather. Fewer than three members can only change, since they have none to spare. */
     private static Weather lean(SplittableRandom random, int founders) {
         List<FaultKind> many = draw(OF_MANY_HOSTS, 1 + random.nextInt(2), random);
         List<FaultKind> one = draw(OF_ONE_HOST, 1 + random.nextInt(3), random);
-        Set<Cue> cues = EnumSet.allOf(Cue.class);
-        cues.removeIf(_ -> random.nextInt(3) == 0);
+        Set<Trigger> triggers = EnumSet.allOf(Trigger.class);
+        triggers.removeIf(_ -> random.nextInt(3) == 0);
         String lagging = random.nextInt(5) < 2 ? LAGGARDS.get(random.nextInt(LAGGARDS.size())) : null;
-        if (lagging != null) cues = Set.of(STALLING.get(random.nextInt(STALLING.size())));
-        if (founders < 3 || cues.equals(Set.of(Cue.CHANGE))) {
+        if (lagging != null) triggers = Set.of(STALLING.get(random.nextInt(STALLING.size())));
+        if (founders < 3 || triggers.equals(Set.of(Trigger.CHANGE))) {
             one.add(random.nextBoolean() ? FaultKind.OVERLAP : FaultKind.RESHAPING);
         } else {
             many.addAll(draw(THEMES, 1, random));
         }
         if (random.nextInt(3) == 0) one.addAll(draw(DISASTERS, 1, random));
-        return new Weather(many, one, SECOND / 4 + random.nextLong(3 * SECOND), 4 * SECOND, cues, lagging);
+        return new Weather(many, one, SECOND / 4 + random.nextLong(3 * SECOND), 4 * SECOND, triggers, lagging);
     }
 
     private static List<FaultKind> draw(List<FaultKind> kinds, int count, SplittableRandom random) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Reads a source on a thread of its own, a bounded number of blocks ahead of the one thread that reads this stream. The
  * first block is read by that one, so a short source costs no thread.
  */
-final class Stage extends BulkInput {
+final class ReadAheadStream extends BulkInput {
     static final int BLOCK_BYTES = 128 << 10;
 
     /** Enough to go on while the end of the chain waits for a sync. */
@@ -37,7 +37,7 @@ final class Stage extends BulkInput {
     private boolean spent;
 
     /** Closes {@code owned} once the thread has ended. */
-    Stage(String name, Source source, Closeable owned) {
+    ReadAheadStream(String name, Source source, Closeable owned) {
         this.source = source;
         this.owned = owned;
         ahead = new OrderedTasks<>(name, 1);

@@ -5,7 +5,7 @@ import io.binnacle.raft.Message;
 import org.jspecify.annotations.Nullable;
 
 /** A message that opens a window of a few milliseconds, which a fault that comes by the clock rarely hits. */
-enum Cue {
+enum Trigger {
     /** A change of the members is forwarded or replicated. */
     CHANGE,
     /** A database is sent. */
@@ -17,8 +17,8 @@ enum Cue {
     /** A leader tells its heir to campaign. */
     HAND_OVER;
 
-    /** The cue that a message gives, or null. */
-    static @Nullable Cue of(Message message) {
+    /** The trigger that a message gives, or null. */
+    static @Nullable Trigger of(Message message) {
         return switch (message.type()) {
             case APP, PROP -> message.entries().stream().anyMatch(Entry::changesMembership) ? CHANGE : null;
             case SNAP -> SNAPSHOT;
