@@ -17,6 +17,9 @@ final class OpenFailures {
     private static final String HEADING = "## Unexplained failures\n";
     private static final String NONE = "There are none.\n";
     private static final String HEAD = "| proof | seed | commit | what failed |\n|---|---:|---|---|\n";
+    /** Those lines however an editor has aligned them, and empty ones. */
+    private static final Pattern NO_FAILURE = Pattern.compile("There are none[.]|\\| *proof *\\|.*|[-|: ]*");
+
     private static final int TEXT_MAX = 240;
     private static final String TEMPORARY_FOLDER =
             "(?<![\\w/])" + Pattern.quote(Path.of(System.getProperty("java.io.tmpdir")) + "/") + "[\\w-]+";
@@ -48,8 +51,7 @@ final class OpenFailures {
         above = page.substring(0, heading);
         page.substring(heading + HEADING.length())
                 .lines()
-                .filter(line -> !line.isBlank())
-                .skip(HEAD.lines().count())
+                .filter(line -> !NO_FAILURE.matcher(line).matches())
                 .map(Failure::read)
                 .forEach(failures::add);
     }

@@ -43,8 +43,8 @@ public final class Prove {
                          [--part N] [--parallel N] [--keep-going] [--resume COMMIT] [--no-record] [--rows ROW,…]
                          [--processors N] [--minutes N]
           NAME is one of the proofs below; docs/proof.md says what each claims and counts. Without it, all run that
-            have not yet held on this commit
-          "node SCENARIO…" and "mutations NAME…" play only those, and record nothing
+            have neither held on this commit nor an unexplained failure in that page
+          "node SCENARIO…" and "mutations [--fresh SEED] NAME…" play only those, and record nothing
           --minutes N begins no further part after N minutes; the next run on the same commit continues from there
           --ordinary-network runs in a separate network namespace, with 1,500-byte packets and small buffers
           --server etcd runs the proof on real etcd 3.7, to validate the proof itself
@@ -55,7 +55,7 @@ public final class Prove {
           --rows CLONE,ROLLBACK makes twins play one script of these mishaps, and record nothing
           --part N runs about N of the count and exits; the next run on the same commit continues from there
           --parallel N runs N parts at a time; most of a swap is waiting
-          --no-record adds no failure to docs/proof.md. Without --part, --minutes or --resume, it also starts anew
+          --no-record ignores the failures there, and adds none. Without --part, --minutes or --resume, it also starts anew
           --keep-going runs the remaining parts after a failure
           --resume COMMIT skips the parts that held in the run begun on that commit; the verdict names all commits
         The proofs, with their full counts:
@@ -109,9 +109,14 @@ public final class Prove {
             return Instant.now().isAfter(until);
         }
 
+        /** Whether the run is asked to be one of several that add up. */
+        boolean isSitting() {
+            return part != Integer.MAX_VALUE || resumed.isPresent() || !until.equals(Instant.MAX);
+        }
+
         /** Whether the run continues an earlier one, and a later one may continue it. */
         boolean resumes() {
-            return record || part != Integer.MAX_VALUE || resumed.isPresent() || !until.equals(Instant.MAX);
+            return record || isSitting();
         }
 
         /** The server on the hardware of the part with this seed. */
@@ -200,7 +205,7 @@ public final class Prove {
             default -> throw usage();
         };
         if (server.isEmpty() || RealEtcd.v37().isEmpty() || RealEtcd.v36().isEmpty()) {
-            System.err.println("prove: cannot find the server or real etcd (run proof/interop/build)");
+            System.err.println("prove: cannot find the server or real etcd (run bin/prove etcd)");
             System.exit(2);
         }
         if (options.record && !options.proofs.stream().allMatch(options::playsSomeOf)) requireBuildOf(options.commit);
@@ -211,7 +216,7 @@ public final class Prove {
                 continue;
             }
             if (proof.lacksRecordings()) {
-                System.out.println(proof.word() + ": skipped, since its recordings are absent (run bin/record)");
+                System.out.println(proof.word() + ": skipped, since its recordings are absent (run bin/prove record)");
                 if (options.proofs.size() == 1) System.exit(EXIT_SKIPPED);
                 continue;
             }
@@ -261,13 +266,13 @@ public final class Prove {
                     ? "-unrecorded"
                     : "-" + ProcessHandle.current().pid();
         Path file = folder.resolve(name);
-        // A proof that is asked for by name, and has held, is repeated.
-        if (options.proofs.size() == 1 && new ProofProgress(file).done() == count) Files.delete(file);
+        boolean named = options.proofs.size() == 1;
+        if (named && !options.isSitting() && new ProofProgress(file).done() == count) Files.delete(file); // a repeat
+        Optional<String> open = options.record ? readFailures().against(options.nameOf(proof)) : Optional.empty();
         ProofProgress progress = new ProofProgress(file);
         long started = System.nanoTime();
-        boolean held = runParts(proof, server, options, progress, count);
+        boolean held = (named || open.isEmpty()) && runParts(proof, server, options, progress, count);
         if (!options.resumes()) Files.deleteIfExists(file);
-        Optional<String> open = options.record ? readFailures().against(options.nameOf(proof)) : Optional.empty();
         boolean holds = held && open.isEmpty();
         System.out.printf(
                 "%s on %s, %s, seeds from %d: %s, %d of %d have held%s (%d s)%n",

@@ -70,6 +70,11 @@ class OpenFailuresTest {
     }
 
     @Test
+    void aRowThatIsAddedByHandCountsWithoutAHead() {
+        assertThat(new OpenFailures(CLEAN + ROW).page()).isEqualTo(withAFailure(CLEAN));
+    }
+
+    @Test
     void aFailureStaysIfAnEditorHasAlignedItsTable() {
         String aligned = withAFailure(CLEAN).replace("| proof |", "| proof  |").replace("` | 11", "`  | 11");
 
