@@ -27,7 +27,7 @@ def real(release: int) -> Path:
     """The server of real etcd 3.5, 3.6 or 3.7, given as 35, 36 or 37."""
     folder = os.environ.get(f"BINNACLE_ETCD{release}") or ROOT / f"proof/interop/target/etcd{release}"
     program = CALLED_IN / folder / "server"
-    return program if program.exists() else skip(f"{program}; run proof/interop/build")
+    return program if program.exists() else skip(f"{program}; run bin/prove etcd")
 
 
 class Options(TypedDict, total=False):

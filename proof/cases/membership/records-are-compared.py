@@ -1,19 +1,16 @@
 """Members compare users, roles, leases and members too: without a false alarm beside etcd, and with a repair.
 
-etcd compares only keys. EARLIER may name the server of an earlier release, to take etcd's place.
+etcd compares only keys.
 """
 
 # @Covers(seconds = 60, paths = {"safety/hashes/Records", "commands/RecordsHash"})
-
-import os
-from pathlib import Path
 
 from harness import BIN, Member, b64, beside, during, end, expect, members, real, require, serving, stop, until
 
 COMPARED = "binnacle_hash_compared_timestamp_seconds"
 m1, m2, m3 = all_three = members(3, "--bcrypt-cost=4", env={"BINNACLE_AUTOPILOT_PATIENCE": "25s"}, timeout=10)
 m2.flags += ("--election-timeout=3000",)  # which lengthens its short leases
-m2.program = m3.program = Path(os.environ.get("EARLIER") or real(37))
+m2.program = m3.program = real(37)
 serving(*[each.start() for each in all_three])
 m2.insist("auth/role/add", name="reader")
 m2.insist("auth/role/grant", name="reader", perm={"key": b64("/public/"), "range_end": b64("/public0")})

@@ -40,7 +40,7 @@ public final class SharedFolder {
         }
         Path path = Path.of(name);
         Path part = path.subpath(0, Math.min(2, path.getNameCount()));
-        throw Skip.absent("the folder of recorded data lacks all or some of " + part + " (run bin/record)");
+        throw Skip.absent("the folder of recorded data lacks all or some of " + part + " (run bin/prove record)");
     }
 
     /** The repository root: the nearest enclosing directory that contains {@code .git} or {@code .ci}. */

@@ -45,7 +45,7 @@ final class StoreServer implements AutoCloseable {
     /** The path of an installed program. */
     static String installed(String program) {
         Path path = SharedFolder.repository().resolve("proof/interop/target").resolve(program);
-        if (!Files.isExecutable(path)) throw Skip.absent(program + " (run proof/interop/stores --install)");
+        if (!Files.isExecutable(path)) throw Skip.absent(program + " (run bin/prove stores --install)");
         return path.toString();
     }
 

@@ -64,7 +64,7 @@ record Options(
           --part N      one Nth of the requests, keys and pauses (1)
           --quick       --part 100, one run, lower rates: a smoke test
           --a COMMAND   server A (bin/etcd)
-          --b COMMAND   server B ($BINNACLE_ETCD37/server, or what proof/interop/build made)
+          --b COMMAND   server B ($BINNACLE_ETCD37/server, or what bin/prove etcd made)
           --out FILE    results (proof/bench/RESULTS.md; with --quick proof/bench/target/RESULTS-quick.md)
 
         "all" times every feature through every interface in 3 runs, with the tools that lie beside A and B.

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** The command behind {@code bin/lint}. */
 public final class Lint {
     private static final String USAGE = """
-        usage: bin/lint layout|format|bugs [PATH...]
+        usage: bin/prove lint layout|format|bugs [PATH...]
           layout  checks the format and the limits on lines, methods and files
           format  formats the files, then checks the limits
           bugs    runs Error Prone and NullAway; run mvn test-compile first
@@ -79,7 +79,7 @@ public final class Lint {
             String text = Files.readString(root.resolve(file));
             Source formatted = Format.of(text);
             if (!formatted.text().equals(text)) {
-                if (!rewrite) return List.of("1: not formatted; run bin/lint format " + file);
+                if (!rewrite) return List.of("1: not formatted; run bin/prove lint format " + file);
                 Files.writeString(root.resolve(file), formatted.text());
             }
             return Tidy.check(formatted, page -> Files.exists(root.resolve(page)));

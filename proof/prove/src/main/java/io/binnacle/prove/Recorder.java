@@ -28,7 +28,7 @@ public final class Recorder {
 
     /** Usage: {@code Recorder api|tools|server DIRECTORY}. */
     public static void main(String[] arguments) throws Exception {
-        RealEtcd etcd = RealEtcd.v37().orElseThrow(() -> new IllegalStateException("run proof/interop/build first"));
+        RealEtcd etcd = RealEtcd.v37().orElseThrow(() -> new IllegalStateException("run bin/prove etcd first"));
         Path inputs = Repository.root().resolve("proof/interop/inputs").resolve(arguments[0]);
         Path out = Files.createDirectories(Path.of(arguments[1]));
         switch (arguments[0]) {

@@ -22,15 +22,15 @@ public final class Needs {
     private Needs() {}
 
     public static RealEtcd etcd37() {
-        return present(RealEtcd.v37(), "etcd 3.7 (run proof/interop/build, or set BINNACLE_ETCD37)");
+        return present(RealEtcd.v37(), "etcd 3.7 (run bin/prove etcd, or set BINNACLE_ETCD37)");
     }
 
     public static RealEtcd etcd36() {
-        return present(RealEtcd.v36(), "etcd 3.6 (run proof/interop/build, or set BINNACLE_ETCD36)");
+        return present(RealEtcd.v36(), "etcd 3.6 (run bin/prove etcd, or set BINNACLE_ETCD36)");
     }
 
     public static RealEtcd etcd35() {
-        return present(RealEtcd.v35(), "etcd 3.5 (run proof/interop/build, or set BINNACLE_ETCD35)");
+        return present(RealEtcd.v35(), "etcd 3.5 (run bin/prove etcd, or set BINNACLE_ETCD35)");
     }
 
     public static String h2spec() {
@@ -38,7 +38,7 @@ public final class Needs {
         Path tool = named.isEmpty() ? Repository.root().resolve("proof/interop/target/h2spec/h2spec") : Path.of(named);
         return present(
                         Optional.of(tool).filter(Files::isExecutable),
-                        "h2spec (run proof/interop/build, or set BINNACLE_H2SPEC)")
+                        "h2spec (run bin/prove etcd, or set BINNACLE_H2SPEC)")
                 .toString();
     }
 
@@ -57,7 +57,7 @@ public final class Needs {
         Path programs = Repository.root().resolve("proof/interop/target/kubernetes");
         return present(
                 Optional.of(programs).filter(folder -> Files.isExecutable(folder.resolve("kube-apiserver"))),
-                "Kubernetes (run proof/interop/kubernetes/build)");
+                "Kubernetes (run bin/prove kube)");
     }
 
     public static ServerCommand ourServer() {

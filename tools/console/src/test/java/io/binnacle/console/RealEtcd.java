@@ -14,7 +14,7 @@ public record RealEtcd(Process process, String endpoint) implements AutoCloseabl
         String named = System.getenv().getOrDefault("BINNACLE_ETCD37", "");
         Path build =
                 named.isEmpty() ? SharedFolder.repository().resolve("proof/interop/target/etcd37") : Path.of(named);
-        if (!Files.isExecutable(build.resolve("server"))) throw Skip.absent("real etcd 3.7 (proof/interop/build)");
+        if (!Files.isExecutable(build.resolve("server"))) throw Skip.absent("real etcd 3.7 (bin/prove etcd)");
         String client = "http://127.0.0.1:" + Ports.reserve();
         String peer = "http://127.0.0.1:" + Ports.reserve();
         ProcessBuilder builder = new ProcessBuilder(

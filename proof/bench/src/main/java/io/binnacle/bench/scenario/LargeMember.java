@@ -33,7 +33,7 @@ record LargeMember(int gigabytes) implements Scenario {
     @Override
     public Figures run(Bed usual) throws IOException, InterruptedException {
         String etcd = Bed.program("proof/interop/target/etcd37/server");
-        if (!Files.isExecutable(Path.of(etcd))) throw new MissingTool("real etcd (proof/interop/build)");
+        if (!Files.isExecutable(Path.of(etcd))) throw new MissingTool("real etcd (bin/prove etcd)");
         List<String> command = new ArrayList<>(List.of("env", "BINNACLE_JAVA_OPTS=-Xmx2g"));
         command.addAll(usual.command());
         Bed bed = usual.with(LargeStore.roomy(command));

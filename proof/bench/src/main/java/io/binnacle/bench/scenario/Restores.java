@@ -90,7 +90,7 @@ final class Restores implements Scenario {
         String directory = Objects.requireNonNullElse(
                 System.getenv("BINNACLE_ETCD37"), Bed.program("proof/interop/target/etcd37"));
         Path program = Path.of(directory, name);
-        if (!Files.isExecutable(program)) throw new MissingTool("etcd's " + name + " (proof/interop/build)");
+        if (!Files.isExecutable(program)) throw new MissingTool("etcd's " + name + " (bin/prove etcd)");
         return program.toString();
     }
 

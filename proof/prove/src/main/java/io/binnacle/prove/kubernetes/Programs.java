@@ -26,7 +26,7 @@ record Programs(Path kubernetes, String version, RealEtcd etcd, List<Path> image
         Path kubernetes = Repository.root().resolve("proof/interop/target/kubernetes");
         for (String name :
                 List.of("kubeadm", "kubectl", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kwok")) {
-            newest(kubernetes, name, "proof/interop/kubernetes/build");
+            newest(kubernetes, name, "bin/prove kube");
         }
         Path packages = Repository.root().resolve("target/packages");
 

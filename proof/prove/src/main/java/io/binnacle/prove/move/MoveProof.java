@@ -93,7 +93,7 @@ public final class MoveProof {
     private ServerCommand etcd(int minor) {
         RealEtcd etcd = List.of(RealEtcd.v35(), RealEtcd.v36(), RealEtcd.v37())
                 .get(minor - OLDEST_MINOR)
-                .orElseThrow(() -> new IllegalStateException("no etcd 3." + minor + " (run proof/interop/build)"));
+                .orElseThrow(() -> new IllegalStateException("no etcd 3." + minor + " (run bin/prove etcd)"));
         return withFlagsOf(minor, etcd.server());
     }
 

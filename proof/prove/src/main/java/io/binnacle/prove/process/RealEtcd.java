@@ -59,7 +59,7 @@ public record RealEtcd(String version, Path directory) {
         if (Files.isExecutable(tool)) {
             ToolRun.of(tool.toString(), "check", database.toString()).output();
         } else if (Repository.mustNotSkip()) {
-            throw new IllegalStateException("bbolt is not among the built tools; run proof/interop/build");
+            throw new IllegalStateException("bbolt is not among the built tools; run bin/prove etcd");
         }
     }
 

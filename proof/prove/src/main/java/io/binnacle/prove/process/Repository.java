@@ -37,7 +37,8 @@ public final class Repository {
 
     /** As {@link #findRecorded}, for a caller that cannot do without. */
     public static Path recorded(String name) {
-        return findRecorded(name).orElseThrow(() -> new IllegalStateException("absent: " + name + " (run bin/record)"));
+        return findRecorded(name)
+                .orElseThrow(() -> new IllegalStateException("absent: " + name + " (run bin/prove record)"));
     }
 
     /** Whether a missing prerequisite must fail this run instead of skipping it ({@code CI=true}). */

@@ -64,7 +64,7 @@ class RealEtcdPeerTest {
         String named = System.getenv().getOrDefault(variable, "");
         Path programs = named.isEmpty() ? Path.of("../../proof/interop/target", "etcd" + version) : Path.of(named);
         if (!Files.isExecutable(programs.resolve("server"))) {
-            throw Skip.absent("etcd 3." + version.substring(1) + " (run proof/interop/build, or set " + variable + ")");
+            throw Skip.absent("etcd 3." + version.substring(1) + " (run bin/prove etcd, or set " + variable + ")");
         }
         return programs;
     }
