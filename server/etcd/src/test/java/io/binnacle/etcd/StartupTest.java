@@ -187,7 +187,7 @@ class StartupTest {
             String message = line.path("msg").asText();
             if (exit == 2 && line.isTextual()) return "2 " + filled(line.asText());
             if (message.equals("failed to verify flags")) {
-                return "1 " + filled(line.get("error").asText());
+                return "1 " + asOfPinnedGo(filled(line.get("error").asText()));
             }
             if (message.startsWith("conflicting environment variable")) return "1 " + message;
             if (message.equals("Initialize and start etcd server")
@@ -196,6 +196,12 @@ class StartupTest {
             }
         }
         return null;
+    }
+
+    /** Older recordings are of an etcd whose Go also named the structs around a key of the wrong type. */
+    private static String asOfPinnedGo(String error) {
+        return error.replaceFirst("struct field \\w+[.](Config|configJSON)[.]", "struct field .")
+                .replace("logRotationConfig.Logger.", "logRotationConfig.");
     }
 
     private void compareStartLine(JsonNode row, ServerConfig config) throws IOException {

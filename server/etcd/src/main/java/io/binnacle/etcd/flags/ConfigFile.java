@@ -64,7 +64,7 @@ public final class ConfigFile {
         }
         ConfigFile file = new ConfigFile();
         if (json instanceof Map<?, ?> top) {
-            file.take(FileKeys.all(), top, "configYAML", "");
+            file.take(FileKeys.all(), top, "");
         } else if (json != null) {
             throw new ConfigError(UNMARSHAL + FileKey.kindOf(json) + " into Go value of type embed.configYAML");
         }
@@ -97,23 +97,20 @@ public final class ConfigFile {
     }
 
     /** Reads a map's values. Like Go's decoder, continues past invalid values and remembers the first error. */
-    private void take(Map<String, FileKey> keys, Map<?, ?> map, String goName, String place) {
+    private void take(Map<String, FileKey> keys, Map<?, ?> map, String place) {
         map.forEach((name, json) -> {
             String key = (String) name;
             String known = keys.containsKey(key) ? key : ignoringCase(keys, key);
             FileKey what = keys.get(known);
             if (what == null) {
-                unknown.add(place.isEmpty() ? key : place.substring(place.indexOf('.') + 1) + key);
+                unknown.add(place + key);
                 return;
             }
-            String outer =
-                    place.isEmpty() ? (FileKeys.TEXTS_READ_LATER.contains(known) ? "configJSON." : "Config.") : place;
             if (json == null) return; // treated as absent
             switch (what) {
-                case Leaf leaf -> takeLeaf(leaf, json, goName + "." + outer + known);
-                case Group group
-                when json instanceof Map<?, ?> inner -> take(group.keys(), inner, group.goName(), outer + known + ".");
-                case Group group -> mismatch(FileKey.kindOf(json), goName + "." + outer + known, group.goType());
+                case Leaf leaf -> takeLeaf(leaf, json, place + known);
+                case Group group when json instanceof Map<?, ?> inner -> take(group.keys(), inner, place + known + ".");
+                case Group group -> mismatch(FileKey.kindOf(json), place + known, group.goType());
             }
         });
     }
@@ -132,7 +129,7 @@ public final class ConfigFile {
 
     private void mismatch(String shown, String field, String goType) {
         if (firstMismatch == null) {
-            firstMismatch = UNMARSHAL + shown + " into Go struct field " + field + " of type " + goType;
+            firstMismatch = UNMARSHAL + shown + " into Go struct field ." + field + " of type " + goType;
         }
     }
 

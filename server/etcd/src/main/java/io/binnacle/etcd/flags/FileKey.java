@@ -23,13 +23,7 @@ sealed interface FileKey {
     record Leaf(String flag, Kind kind, String goType) implements FileKey {}
 
     /** A group of nested keys. */
-    record Group(String goType, Map<String, FileKey> keys) implements FileKey {
-
-        /** The unqualified name of the Go struct, used in errors about nested keys. */
-        String goName() {
-            return goType.substring(goType.indexOf('.') + 1);
-        }
-    }
+    record Group(String goType, Map<String, FileKey> keys) implements FileKey {}
 
     /** Value types. */
     enum Kind {

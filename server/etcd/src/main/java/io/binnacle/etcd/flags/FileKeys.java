@@ -13,19 +13,6 @@ import java.util.Set;
 /** The keys of the configuration file: mostly the names of the flags, some in groups. */
 final class FileKeys {
 
-    /** Flags stored as a single string in the file and parsed later. Errors report a different field path for them. */
-    static final Set<String> TEXTS_READ_LATER = Set.of(
-            "listen-peer-urls",
-            "listen-client-urls",
-            "listen-client-http-urls",
-            "initial-advertise-peer-urls",
-            "advertise-client-urls",
-            "cors",
-            "host-whitelist",
-            "feature-gates",
-            "client-transport-security",
-            "peer-transport-security");
-
     /** Flags with no top-level key in the file, in addition to those nested in groups. */
     private static final Set<String> WITHOUT_KEY = Set.of(
             "config-file",

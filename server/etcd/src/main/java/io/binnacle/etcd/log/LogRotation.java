@@ -76,7 +76,7 @@ public record LogRotation(long bytesMax, int daysMax, int backupsMax, boolean lo
     private static ConfigError wrongType(Json value, String key, String type) {
         String shown = kind(value) + (value.kind() == Json.Kind.NUMBER && type.equals("int") ? " " + value.text() : "");
         return new ConfigError("invalid log rotation config: json: cannot unmarshal " + shown
-                + " into Go struct field logRotationConfig.Logger." + key + " of type " + type);
+                + " into Go struct field logRotationConfig." + key + " of type " + type);
     }
 
     private static String kind(Json value) {

@@ -38,30 +38,27 @@ class ConfigFileTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "discovery-config: {token: 1}|number|DiscoveryConfig.Config.discovery-config.token|string",
-                "discovery-config: {client: {endpoints:"
-                        + " a}}|string|ConfigSpec.Config.discovery-config.client.endpoints|[]string",
+                "discovery-config: {token: 1}|number|.discovery-config.token|string",
+                "discovery-config: {client: {endpoints:" + " a}}|string|.discovery-config.client.endpoints|[]string",
                 "discovery-config: {client: {dial-timeout:"
-                        + " 2s}}|string|ConfigSpec.Config.discovery-config.client.dial-timeout|time.Duration",
+                        + " 2s}}|string|.discovery-config.client.dial-timeout|time.Duration",
                 "discovery-config: {client: {secure: {cert:"
-                        + " 1}}}|number|SecureConfig.Config.discovery-config.client.secure.cert|string",
+                        + " 1}}}|number|.discovery-config.client.secure.cert|string",
                 "discovery-config: {client: {secure:"
-                        + " foo}}|string|ConfigSpec.Config.discovery-config.client.secure|clientv3.SecureConfig",
-                "discovery-config: {client:"
-                        + " foo}|string|DiscoveryConfig.Config.discovery-config.client|clientv3.ConfigSpec",
-                "discovery-config: foo|string|configYAML.Config.discovery-config|v3discovery.DiscoveryConfig",
+                        + " foo}}|string|.discovery-config.client.secure|clientv3.SecureConfig",
+                "discovery-config: {client:" + " foo}|string|.discovery-config.client|clientv3.ConfigSpec",
+                "discovery-config: foo|string|.discovery-config|v3discovery.DiscoveryConfig",
                 "discovery-config: {client: {auth: {username:"
-                        + " 1}}}|number|AuthConfig.Config.discovery-config.client.auth.username|string",
-                "socket-options: {reuse-port: 1}|number|SocketOpts.Config.socket-options.reuse-port|bool",
-                "socket-options: foo|string|configYAML.Config.socket-options|transport.SocketOpts",
-                "client-transport-security: {cert-file:"
-                        + " 1}|number|securityConfig.configJSON.client-transport-security.cert-file|string",
-                "v2-deprecation: 1|number|configYAML.Config.v2-deprecation|config.V2DeprecationEnum",
-                "log-outputs: [1]|number|configYAML.Config.log-outputs|string",
-                "snapshot-count: x|string|configYAML.Config.snapshot-count|uint64",
-                "compaction-batch-limit: x|string|configYAML.Config.compaction-batch-limit|int",
-                "max-wals: 1e400|string|configYAML.Config.max-wals|uint",
-                "1: 2, max-wals: x|string|configYAML.Config.max-wals|uint"
+                        + " 1}}}|number|.discovery-config.client.auth.username|string",
+                "socket-options: {reuse-port: 1}|number|.socket-options.reuse-port|bool",
+                "socket-options: foo|string|.socket-options|transport.SocketOpts",
+                "client-transport-security: {cert-file:" + " 1}|number|.client-transport-security.cert-file|string",
+                "v2-deprecation: 1|number|.v2-deprecation|config.V2DeprecationEnum",
+                "log-outputs: [1]|number|.log-outputs|string",
+                "snapshot-count: x|string|.snapshot-count|uint64",
+                "compaction-batch-limit: x|string|.compaction-batch-limit|int",
+                "max-wals: 1e400|string|.max-wals|uint",
+                "1: 2, max-wals: x|string|.max-wals|uint"
             })
     void aValueOfAnotherTypeIsNamedWithItsPlaceAndTheTypeWanted(String yaml, String kind, String field, String type) {
         refused("{" + yaml + "}", DECODING + kind + " into Go struct field " + field + " of type " + type);
