@@ -75,7 +75,8 @@ final class BackupBed {
     /** Replaces the stopped server's data with the newest backup, and checks that the server then has this hash. */
     void restore(long hash) throws IOException, InterruptedException {
         noteStored();
-        try (WatchedProcess restore = start(NICE, "restore", "--data-dir=" + bed.emptyData())) {
+        String keepsHash = "--bump-revision=0"; // a bump compacts the history
+        try (WatchedProcess restore = start(NICE, "restore", "--data-dir=" + bed.emptyData(), keepsHash)) {
             WatchedProcess.Usage usage = restore.awaitExit();
             noteTimes("restore", usage);
             notePeak("restore", usage);
