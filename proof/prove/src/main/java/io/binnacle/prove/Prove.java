@@ -55,7 +55,7 @@ public final class Prove {
           --rows CLONE,ROLLBACK makes twins play one script of these mishaps, and record nothing
           --part N runs about N of the count and exits; the next run on the same commit continues from there
           --parallel N runs N parts at a time; most of a swap is waiting
-          --no-record ignores the failures there, and adds none. Without --part, --minutes or --resume, it also starts anew
+          --no-record neither reads nor writes that page. Without --part, --minutes or --resume, it also starts anew
           --keep-going runs the remaining parts after a failure
           --resume COMMIT skips the parts that held in the run begun on that commit; the verdict names all commits
         The proofs, with their full counts:
